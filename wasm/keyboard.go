@@ -42,6 +42,10 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		msg = scrollKeys[name]
 	case (tag == "BUTTON" || tag == "SUMMARY") && pressed:
 		return // the browser turns these into clicks
+	case tag == "A" && pressed:
+		e.PreventDefault()
+		target.Call("click") // These links look like buttons, so Space works too.
+		return
 	case isHorizontalArrow(name) && scrollsWithArrows(target):
 		return // the browser scrolls the region
 	case name == "ArrowUp" && target.HasAttribute("data-up"):

@@ -31,7 +31,7 @@ func (p *page) showLocation() {
 		return
 	}
 	method := "replaceState"
-	if p.location != nil && (p.location.Page != at.Page || p.location.HomeVisits != at.HomeVisits) {
+	if p.location != nil && p.location.Page != at.Page {
 		method = "pushState"
 	}
 	address, _, _ := strings.Cut(p.window.Location().Href(), "#")

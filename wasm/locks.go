@@ -5,6 +5,7 @@ package main
 import (
 	"syscall/js"
 
+	"glassraft/wasm/app"
 	"glassraft/wasm/app/autosave"
 )
 
@@ -49,6 +50,26 @@ func (p *page) switchLock(id string) {
 			p.releaseSpareLock()
 		})
 	}
+}
+
+// unlockWhileCached gives up the run while the page is in the browser's cache, and claims it again when the page returns.
+// Safari would release the lock by itself, and say nothing.
+func (p *page) unlockWhileCached() {
+	var left autosave.Entry
+	p.on(js.Global(), "pagehide", func(e *event) {
+		if held := p.locks.current; e.Underlying().Get("persisted").Truthy() {
+			left = autosave.Entry{ID: held.run, Value: readStorage("localStorage", autosave.KeyPrefix+held.run)}
+			p.locks.current = runLock{}
+			if held.release.Truthy() {
+				held.release.Invoke()
+			}
+		}
+	})
+	p.on(js.Global(), "pageshow", func(e *event) {
+		if e.Underlying().Get("persisted").Truthy() {
+			p.update(app.PageRestored{Left: left})
+		}
+	})
 }
 
 // releaseSpareLock releases a lock that was acquired for a run that did not become the current one.

@@ -88,7 +88,9 @@ func (p *page) runBrowserRequest(request browser.Request) {
 	case browser.SaveSettings:
 		_ = writeStorage("localStorage", settings.Key, e.Value) // Losing the settings does no harm.
 	case browser.SaveProgress:
-		_ = writeStorage("localStorage", settings.ProgressKey, e.Value) // Autosave warns if the storage doesn't work.
+		if writeStorage("localStorage", settings.ProgressKey, e.Value) != autosave.ProblemNone {
+			p.update(app.ProgressRefused{})
+		}
 	case browser.SaveDraft:
 		_ = writeStorage("sessionStorage", draftKey, e.Text) // If the draft cannot be stored, it is still on the page.
 		_ = writeStorage("sessionStorage", draftClosedKey, map[bool]string{true: "yes"}[e.Closed])

@@ -41,19 +41,20 @@ func (p *page) start() {
 		Settings:      readStorage("localStorage", settings.Key),
 		ReducedMotion: matchesMedia("(prefers-reduced-motion: reduce)"),
 	}
+	draft := browser.SaveDraft{Text: readStorage("sessionStorage", draftKey), Closed: readStorage("sessionStorage", draftClosedKey) != ""}
+	isEditing := draft.Text != "" && !draft.Closed
 	visit.Fragment = readFragment()
+	visit.Home = !isFrame() && !window.Embedded && !isEditing
 	if entry, isKnown := readHistoryEntry(); isKnown {
 		visit.Fragment = entry.Link
 		visit.ReturnTo(entry.Location)
+	} else if visit.Home && visit.Fragment == "" && navigationType() == "navigate" { // The user has asked for the plain address.
+		visit.Run = ""
 	}
 	if visit.Run != "" {
 		visit.RunFailed = readStorage("sessionStorage", openingKey) == visit.Run
 		_ = writeStorage("sessionStorage", openingKey, visit.Run)
 	}
-	draft := browser.SaveDraft{Text: readStorage("sessionStorage", draftKey), Closed: readStorage("sessionStorage", draftClosedKey) != ""}
-	hasNoSettings := visit.Settings == "" && window.Read(settings.ProgressKey) == ""
-	hasNoWork := len(visit.SavedRuns) == 0 && draft.Text == ""
-	visit.First = hasNoSettings && hasNoWork && !isFrame()
 	sizes := measureFirstScreen()
 	for _, size := range sizes {
 		p.update(size)
@@ -86,6 +87,7 @@ func (p *page) start() {
 		}
 	})
 	p.on(js.Global(), "pagehide", func(*event) { p.update(app.SaveNow{}) })
+	p.unlockWhileCached()
 }
 
 // The start waits this long for a list of the course. A link opens whenever the list arrives, but a saved run that starts

@@ -78,8 +78,8 @@ func TestDuplicatedTabSavesSeparately(t *testing.T) {
 	p.WaitUntil(t, `sessionStorage["glassraft.tab"] !== undefined`)
 	p.WaitUntil(t, autosavedRuns+" === 1 && "+autosavedEvents+" > 5")
 	id := evaluate[string](p, `sessionStorage["glassraft.tab"]`)
-	q := p.openSibling(func(q *page) { // like a browser that duplicates a tab
-		q.Preload(q.t, `if (location.host !== "") sessionStorage["glassraft.tab"] ??= `+quoted(t, id))
+	q := p.openSibling(func(q *page) {
+		q.duplicate(id)
 	})
 	require.Equal(t, was, q.position())
 	q.waitText("banner-text", "another tab")
@@ -133,7 +133,7 @@ func TestSlowLateLocksHideNoRun(t *testing.T) {
 	key := quoted(t, "glassraft.run."+id)
 	stored := evaluate[string](p, "localStorage["+key+"]")
 	q := p.openSibling(slowLocks, func(q *page) {
-		q.Preload(q.t, `if (location.host !== "") sessionStorage["glassraft.tab"] ??= `+quoted(t, id))
+		q.duplicate(id)
 	})
 	require.Equal(t, was, q.position())
 	q.call("step(9)")
@@ -276,4 +276,12 @@ func TestSlowSafariUsersAreWarnedAboutDeletion(t *testing.T) {
 // userAgent makes the browser claim to be another one.
 func userAgent(name string) func(*page) {
 	return func(p *page) { p.SetUserAgent(p.t, name) }
+}
+
+// duplicate gives a new tab the address and the run of another in free play, as a browser that duplicates a tab does.
+func (p *page) duplicate(run string) {
+	p.Preload(p.t, `if (location.host !== "") {
+		sessionStorage["glassraft.tab"] ??= `+quoted(p.t, run)+`;
+		history.replaceState(history.state, "", "#play");
+	}`)
 }

@@ -49,12 +49,12 @@ func TestSlowTheOwnRunSurvivesTheCourse(t *testing.T) {
 	evaluate[any](p, `location.hash = "course"`)
 	p.waitText("course-count", "All ")
 	p.press("free-play")
-	p.waitForRun(own, "")
+	p.waitForRun(own, "#play")
 	require.Equal(t, 1+12+3, evaluate[int](p, `Object.keys(localStorage).filter((key) => key.startsWith("glassraft.run.")).length`))
 
 	q := p.openSibling(reducedMotion, viewport(1280, 720))
 	q.press("free-play")
-	q.waitForRun(own, "")
+	q.waitForRun(own, "#play")
 }
 
 func TestBackForwardAndReloadResumeTheWork(t *testing.T) {
@@ -74,7 +74,7 @@ func TestBackForwardAndReloadResumeTheWork(t *testing.T) {
 
 	for range 2 {
 		evaluate[any](p, "history.go(-2)")
-		p.waitForRun(own, "")
+		p.waitForRun(own, "#play")
 		p.reload()
 		evaluate[any](p, "history.go(2)")
 		p.waitForRun(experiment, link)
@@ -84,9 +84,9 @@ func TestBackForwardAndReloadResumeTheWork(t *testing.T) {
 	require.Equal(t, entries, evaluate[int](p, "history.length"))
 	p.press("lessons")
 	p.press("free-play")
-	p.waitForRun(own, "")
+	p.waitForRun(own, "#play")
 	p.click(`[data-act="` + string(action.GoHome) + `"]`)
 	evaluate[any](p, "history.back()")
-	p.waitForRun(own, "")
+	p.waitForRun(own, "#play")
 	startPageAt(t, nil, link, reducedMotion).waitForRun(step, link)
 }

@@ -16,7 +16,7 @@ func TestInspector(t *testing.T) {
 		name, selector string
 		wants          []string
 	}{
-		{"a leader", testID("node.1") + " .body", []string{"S1: leader in term 1", "vote", "on disk", "configuration", "What it knows about the others", "Replicate", "match", "waiting"}},
+		{"a leader", testID("node.1") + " .body", []string{"S1: leader in term 1", "vote", "Its disk", "configuration", "What it knows about the others", "Replicate", "match", "waiting"}},
 		{"a follower", testID("node.2") + " .body", []string{"S2: follower in term 1", "leaderS1", "snapshotnone", "x"}},
 		{"an entry", testID("log.index.2"), []string{"Index 2 on every node", "set x 1", "applied"}},
 		{"a cell of the logs", testID("log.1.3"), []string{"Index 3 on every node", "set y 2", "not there"}},

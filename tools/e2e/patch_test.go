@@ -79,7 +79,7 @@ func TestPatchRefuses(t *testing.T) {
 		{"a key that is taken", operation{"c", "outer", "why", "p", nil}, `key "outer" is taken`},
 		{"a script", operation{"c", "k", "why", "script", nil}, `tag "script" is not allowed`},
 		{"a frame", operation{"c", "k", "why", "iframe", nil}, `tag "iframe" is not allowed`},
-		{"a link", operation{"c", "k", "why", "a", nil}, `tag "a" is not allowed`},
+		{"a link to a script", operation{"a", "outer", "href", "javascript:x()#"}, `attribute "href" is not allowed`},
 		{"a script in a picture", operation{"c", "k", "why", "svg:script", nil}, `tag "svg:script" is not allowed`},
 		{"a handler", operation{"a", "outer", "onclick", "x()"}, `attribute "onclick" is not allowed`},
 		{"a handler in capitals", operation{"a", "outer", "OnClick", "x()"}, `attribute "OnClick" is not allowed`},

@@ -113,7 +113,7 @@ func TestSlowHandout(t *testing.T) {
 			p := openPage(t, viewport(size[0], size[1]), func(p *page) { p.EmulateMedia(p.t, "prefers-color-scheme", "dark") })
 			p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 7\nprocess-ready 1\n")
 			p.waitForLayout()
-			before := evaluate[string](p, "document.body.outerHTML")
+			before := p.html()
 			sentence := p.text("stop-headline") + " " + p.text("why")
 			p.key("s")
 			p.press("share-way-handout")
@@ -153,7 +153,7 @@ func TestSlowHandout(t *testing.T) {
 			require.InDelta(t, 2*shapes[0].number(t, "width"), pixels.Width, 1.5)
 			require.InDelta(t, 2*shapes[0].number(t, "height"), pixels.Height, 1.5)
 			p.press("dialog-close")
-			require.Equal(t, before, evaluate[string](p, "document.body.outerHTML"), "the page is unchanged")
+			require.Equal(t, before, p.html(), "the page is unchanged")
 		})
 	}
 }
@@ -211,4 +211,10 @@ func TestSlowAHiddenTimelineIsNotSavedAsAnEmptyPicture(t *testing.T) {
 	_, content := p.saveFromMenu("picture-timeline")
 	require.NotContains(t, string(content), `width="0" height="0"`)
 	require.Contains(t, string(content), "<circle", "the story's stop")
+}
+
+// html returns the page without the traces of the focus, and without the live region's text, which comes a little later.
+func (p *page) html() string {
+	p.blur()
+	return evaluate[string](p, `document.body.outerHTML.replace(speech.outerHTML, "")`)
 }

@@ -57,7 +57,7 @@ func TestAnEarlyClickOpensTheCoursePage(t *testing.T) {
 	require.Equal(t, "#course Raft in one hour", evaluate[string](p, `location.hash + " " + document.activeElement.textContent`))
 	p.keys(kb.Tab + kb.Enter)
 	p.waitText("lesson-step", "step 1 of ")
-	require.Equal(t, "#lesson.first-election.1 MAIN", evaluate[string](p, `location.hash + " " + document.activeElement.tagName`))
+	require.Equal(t, "#lesson.first-election.1 H2", evaluate[string](p, `location.hash + " " + document.activeElement.tagName`))
 }
 
 func TestSlowTheFocusSurvivesTheStartOfTheProgram(t *testing.T) {

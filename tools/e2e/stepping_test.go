@@ -94,14 +94,9 @@ func TestSlowWhyIsSpokenStepByStep(t *testing.T) {
 	p.callText("load", threeNodes)
 	said := p.text("why")
 	p.press("next")
-	require.Equal(t, "polite", evaluate[string](p, query(testID("why"))+`.parentNode.getAttribute("aria-live")`))
+	p.waitText("speech", p.text("why"))
 	require.NotEqual(t, said, p.text("why"))
 	require.Equal(t, p.frame().Sentence, p.text("why"))
-	p.speed("1/10 speed")
-	p.press("play")
-	p.WaitUntil(t, query(testID("why"))+`.parentNode.getAttribute("aria-live") !== "polite"`)
-	p.clickOnly(testID("play"))
-	p.WaitUntil(t, query(testID("why"))+`.parentNode.getAttribute("aria-live") === "polite"`)
 }
 
 // Below the sentence, Why lists old and new values. Further down, raft's own log lines are folded away.

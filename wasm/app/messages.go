@@ -144,6 +144,10 @@ type (
 	QRCodeDrawn struct{ Text, Code, Error string }
 	// FileFetched carries a file of the site that browser.FetchFile requested.
 	FileFetched course.File
+	// PageRestored says that the page has returned from the browser's cache. Left is its run as it was stored before.
+	PageRestored struct{ Left autosave.Entry }
+	// ProgressRefused says that the storage has refused the user's progress in the course.
+	ProgressRefused struct{}
 	// RunStored is the result of writing a run.
 	RunStored struct {
 		ID      string
@@ -242,11 +246,13 @@ func (Grading) kind() msgKind         { return browserInput }
 func (Unpacking) kind() msgKind       { return browserInput }
 func (ReadingLogs) kind() msgKind     { return browserInput }
 
-func (Animate) kind() msgKind     { return background }
-func (PointAtStop) kind() msgKind { return background }
-func (SaveNow) kind() msgKind     { return background }
-func (RunStored) kind() msgKind   { return background }
-func (RunsListed) kind() msgKind  { return background }
+func (Animate) kind() msgKind         { return background }
+func (PointAtStop) kind() msgKind     { return background }
+func (SaveNow) kind() msgKind         { return background }
+func (PageRestored) kind() msgKind    { return background }
+func (ProgressRefused) kind() msgKind { return background }
+func (RunStored) kind() msgKind       { return background }
+func (RunsListed) kind() msgKind      { return background }
 
 func (msg DrawLine) kind() msgKind {
 	if msg.Done {

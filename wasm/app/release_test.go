@@ -55,7 +55,11 @@ func TestWhatEachReleaseSavedIsRestored(t *testing.T) {
 		"release3/kept-lesson.json":      {282, 282, 11, "6"},
 	} {
 		x := reopened(t, name)
-		require.Equal(t, "Your run is back, as you left it.", x.Notices.Current.Text, name)
+		if want.step == 0 {
+			require.Equal(t, "Your run is back, as you left it.", x.Notices.Current.Text, name)
+		} else {
+			require.Empty(t, x.Notices.Current, name)
+		}
 		require.Equal(t, []int{want.event, want.total, want.step}, []int{x.Session.Frame.Event, x.Session.Total(), x.Lessons.Player().Step()}, name)
 		if want.x != "" {
 			require.Equal(t, "x", x.Session.Frame.Nodes[0].Values[0].Key, name)

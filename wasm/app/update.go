@@ -205,6 +205,10 @@ func (m *Model) route(msg Msg) error {
 	case SaveNow:
 		defer m.Autosave.Flush()
 		return m.Session.ShowCompaction() // The page may be closing.
+	case PageRestored:
+		m.Autosave.Reclaim(msg.Left)
+	case ProgressRefused:
+		m.Autosave.WarnOfLostProgress()
 	case RunStored:
 		m.Autosave.OnStored(msg.ID, msg.Problem)
 	case RunsListed:

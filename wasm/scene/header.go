@@ -8,6 +8,8 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/mode/course"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/ui"
 )
@@ -15,12 +17,13 @@ import (
 // ways are the ways into the page. The home page has them at its foot, and all other screens in the header.
 var ways = []struct {
 	action      action.ID
+	fragment    string
 	name, about say.Text
 }{
-	{action.ListLessons, "Learn", "Raft in one hour, step by step"},
-	{action.Challenges, "Challenges", "Try to break it with your own hands"},
-	{action.GoToFreePlay, "Play", "Crash nodes and cut the network"},
-	{action.OpenLogs, "Read etcd logs", "Find out what happened to your cluster"},
+	{action.ListLessons, string(course.ViewLessons), "Learn", "Raft in one hour, step by step"},
+	{action.Challenges, string(course.ViewChallenges), "Challenges", "Try to break it with your own hands"},
+	{action.GoToFreePlay, navigation.PlayLink, "Play", "Crash nodes and cut the network"},
+	{action.OpenLogs, navigation.LogsLink, "Read etcd logs", "Find out what happened to your cluster"},
 }
 
 // drawNavigation draws the ways into the page.
@@ -34,7 +37,7 @@ func drawNavigation(b *ui.Builder, m *app.Model) {
 		key := ui.Either(isBelow, "way.", "place.") + id
 		b.AddGroup(key, current, func() {
 			a, _ := m.Dispatcher.ByID(way.action)
-			b.Add(ui.Either(isBelow, ui.RootWays, ui.RootNavigation), key, "button", "type", "button", "data-act", id, "data-testid", id,
+			b.Add(ui.Either(isBelow, ui.RootWays, ui.RootNavigation), key, "a", "href", "#"+way.fragment, "data-act", id, "data-testid", id,
 				"title", ui.When(!isBelow, ui.ActionTitle(a)), "aria-current", ui.When(way.action == current, "true"))
 			name, meaning := way.name, ""
 			if way.action == action.GoToFreePlay {

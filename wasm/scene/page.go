@@ -4,8 +4,10 @@ import (
 	"maps"
 	"slices"
 
+	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/ui"
 )
@@ -14,6 +16,7 @@ import (
 func setPageAttributes(b *ui.Builder, m *app.Model) {
 	hasPanel := showsPanel(b.Look, m)
 	attributes := map[string]string{
+		"data-place":    say.Shown(placeName(b.Look, m)),
 		"data-theme":    m.Appearance.Theme,
 		"data-contrast": ui.When(m.Appearance.HighContrast, "high"),
 		"data-motion":   ui.When(m.Appearance.ReducedMotion, "none"),
@@ -36,6 +39,15 @@ func setPageAttributes(b *ui.Builder, m *app.Model) {
 		pairs = append(pairs, name, attributes[name])
 	}
 	b.SetRoot(ui.RootPage, pairs...)
+}
+
+// placeName returns what the browser's tab is called, or "" on the home page.
+func placeName(look ui.Look, m *app.Model) say.Text {
+	isWriting := m.Editor.Open && !m.Navigation.ShowsCourse()
+	if isWriting || m.Session.InMode(session.ModeScript) {
+		return "Script"
+	}
+	return look.Header.Title
 }
 
 // broadTabs are the panels that widen the column of words.

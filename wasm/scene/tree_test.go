@@ -92,7 +92,7 @@ func (d *tree) operation(words []any) error {
 	}
 	switch name {
 	case "a":
-		if !d.AllowsAttribute(operands[1]) {
+		if !d.AllowsAttribute(operands[1], operands[2]) {
 			return fmt.Errorf("attribute %q is not allowed", operands[1])
 		}
 		e.attrs[operands[1]] = operands[2]

@@ -114,6 +114,7 @@ export class GlassraftPlayer extends HTMLElement {
     frame.loading = this.#pendingCalls.size > 0 ? "eager" : "lazy";
     frame.src = this.#frameURL();
     frame.name = this.#name;
+    frame.allow = "clipboard-write";
     frame.addEventListener("load", () => {
       if (this.#place === null) {
         this.#timeout = setTimeout(() => this.#fail(`no Glassraft answers at ${frame.src}`), timeoutMs);

@@ -20,6 +20,13 @@ const holdClick = (event) => {
   if (document.body.dataset.opening === undefined || control === null || control.ariaDisabled === "true") {
     return;
   }
+  if (control instanceof HTMLAnchorElement) {
+    const { ctrlKey, metaKey, shiftKey } = /** @type {MouseEvent} */ (event);
+    if (ctrlKey || metaKey || shiftKey) { // The browser opens the link in another tab or window.
+      return;
+    }
+    event.preventDefault();
+  }
   event.stopPropagation(); // The program listens before it has drawn the page.
   heldControl()?.removeAttribute("aria-busy");
   control.setAttribute("aria-busy", "true");

@@ -4,14 +4,17 @@
 // wasm/scene/doc.go has a table of all data- attributes. Text is only ever set as text, and everything that could run or load
 // something is refused. So no text from a link or a file becomes code, whatever the Go program does with it.
 
+import { keepFocus, moveFocus, rememberFocus, showModal } from "./focus.js";
 import { foldChangedWords } from "./fold.js";
 import { hasMarkedNames, hasUnbreakable, markNames } from "./names.js";
+import { followPlace } from "./place.js";
 import { hideReadOn, updateReadOn } from "./read-on.js";
+import { speakNews } from "./speech.js";
 
 const svgNamespace = "http://www.w3.org/2000/svg";
 const svgPrefix = "svg:";
 const tags = new Set((
-  "div span p button table thead tbody tr th td caption dl dt dd ul ol li h2 h3 h4 i em small mark strong code pre label input " +
+  "a div span p button table thead tbody tr th td caption dl dt dd ul ol li h2 h3 h4 i em small mark strong code pre label input " +
   "section u select option details summary b kbd textarea progress svg:svg svg:g svg:circle svg:path svg:line svg:rect svg:text " +
   "svg:tspan svg:title svg:polygon"
 ).split(" "));
@@ -118,34 +121,10 @@ const queueScrollAndFocus = (element, name) => {
     pageChanged = true;
   }
 };
-// Another page starts at its top. If the focus went away or was hidden with the old page, the main region gets it, so that the
-// keyboard and a screen reader continue there.
-const flushPageChange = () => {
-  if (!pageChanged) {
-    return;
-  }
-  pageChanged = false;
-  scrollTo(0, 0);
-  const main = document.querySelector("main");
-  const focused = document.activeElement;
-  if (main !== null && (focused === document.body || focused?.getClientRects().length === 0)) {
-    main.tabIndex = -1;
-    main.addEventListener("blur", () => main.removeAttribute("tabindex"), { once: true });
-    main.focus({ preventScroll: true });
-  }
-};
-// The suggestions are gone while a move plays. If one had the keyboard's focus, the next gets it, unless the user has moved on.
-let suggestionHadFocus = false;
-const refocusSuggestion = () => {
-  suggestionHadFocus &&= document.activeElement === document.body;
-  if (suggestionHadFocus) {
-    /** @type {HTMLElement | null} */ (document.querySelector(".suggestions button"))?.focus({ preventScroll: true });
-  }
-};
 const flushScrollAndFocus = () => {
   if (pendingFocus !== null) {
     hideReadOn();
-    pendingFocus.focus({ preventScroll: true });
+    moveFocus(pendingFocus);
     if (pendingFocus instanceof HTMLTextAreaElement && pendingFocus.dataset.caret !== undefined) {
       pendingFocus.setSelectionRange(Number(pendingFocus.dataset.caret), Number(pendingFocus.dataset.caret));
     } else {
@@ -204,7 +183,7 @@ const flushDialogs = () => {
       dialog.close();
       modal = null;
     } else if (!dialog.open) {
-      dialog.showModal();
+      showModal(dialog);
       dialog.scrollTo(0, 0); // needed if its only button, which gets the focus, is at the end
       modal = dialog;
     }
@@ -212,7 +191,7 @@ const flushDialogs = () => {
   pendingDialogs.clear();
   // If a dialog replaces another one, the element that had the focus is gone.
   if (modal?.open && !modal.contains(document.activeElement)) {
-    /** @type {HTMLElement | null} */ (modal.querySelector("input, select, textarea, button"))?.focus();
+    moveFocus(modal.querySelector("input, select, textarea, button"));
   }
 };
 
@@ -288,6 +267,7 @@ export const resetPage = () => {
     }
   }
   restoreRegions();
+  rememberFocus(); // There is none to keep now: restoreCaret brings it back.
 };
 
 /**
@@ -296,7 +276,10 @@ export const resetPage = () => {
  * @param {string} value
  */
 const setAttribute = (element, name, value) => {
-  checkAttribute(name);
+  const isFragment = name === "href" && element instanceof HTMLAnchorElement && value.startsWith("#");
+  if (!isFragment) {
+    checkAttribute(name);
+  }
   element.setAttribute(name, value);
   queueDialog(element, name);
   queueNames(element, name);
@@ -433,7 +416,7 @@ export let patchCount = 0;
 export const applyPatch = (text) => {
   /** @type {Error | null} */
   let firstError = null;
-  suggestionHadFocus ||= document.activeElement?.matches(".suggestions :focus-visible") ?? false;
+  rememberFocus();
   for (const [index, operation] of /** @type {[string, ...unknown[]][]} */ (JSON.parse(text)).entries()) {
     const [name, ...operands] = operation;
     try {
@@ -450,11 +433,16 @@ export const applyPatch = (text) => {
   pendingNames.clear();
   foldChangedWords();
   flushDialogs(); // Nothing behind a dialog can take the focus until it has closed.
-  flushPageChange();
+  if (pageChanged) { // Another page starts at its top.
+    pageChanged = false;
+    scrollTo(0, 0);
+  }
   flushScrollAndFocus();
-  refocusSuggestion();
+  followPlace();
   updateReadOn();
   restoreCaret();
+  keepFocus();
+  speakNews();
   if (firstError !== null) {
     throw firstError;
   }

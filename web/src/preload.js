@@ -1,5 +1,5 @@
 // preload.js is the entry point of the small script at the top of index.html, which runs before the first paint. It requests
-// the Go program, and hides the home page from returning visitors and from those who follow a link.
+// the Go program, and hides the home page from those who follow a link, or who may have a run or a theme to restore.
 
 import { config } from "./config.js";
 import { requestProgram } from "./download.js";

@@ -9,13 +9,14 @@ import (
 
 // Model is the page's appearance.
 type Model struct {
-	Theme         string // one of Themes
-	HighContrast  bool
-	ReducedMotion bool // show each step at once, without animation
-	Presenting    bool // for a projector: only the stage, logs, explanation and timeline, in larger type
-	BlackScreen   bool // the screen is blanked during a presentation, until the next action
-	TallPanel     bool // the story and the tab Why also take the room of the card
-	Tools         bool // a lesson shows the playback controls and the tabs
+	Theme           string // one of Themes
+	HighContrast    bool
+	ReducedMotion   bool // show each step at once, without animation
+	NoCharacterKeys bool // letters, digits and symbols are not shortcuts
+	Presenting      bool // for a projector: only the stage, logs, explanation and timeline, in larger type
+	BlackScreen     bool // the screen is blanked during a presentation, until the next action
+	TallPanel       bool // the story and the tab Why also take the room of the card
+	Tools           bool // a lesson shows the playback controls and the tabs
 
 	window *browser.Window
 }
@@ -53,6 +54,11 @@ func (m *Model) Actions() []action.Action {
 			ID: action.ToggleMotion, Label: "No motion", Help: "Show each step at once, without animation",
 			On: func() bool { return m.ReducedMotion },
 			Do: action.Simple(func() { m.ReducedMotion = !m.ReducedMotion }),
+		},
+		{
+			ID: action.ToggleCharacterKeys, Label: "No character shortcuts", Help: "Ignore letters, digits and symbols as keyboard shortcuts, for example while you dictate",
+			On: func() bool { return m.NoCharacterKeys },
+			Do: action.Simple(func() { m.NoCharacterKeys = !m.NoCharacterKeys }),
 		},
 		{
 			ID: action.TogglePresenting, Label: "Present", Key: "P", AltKey: "Shift+P", Help: "Show only the cluster and one sentence, in large type, for a projector",

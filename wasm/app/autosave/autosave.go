@@ -36,12 +36,13 @@ type Model struct {
 	writeStartMs int64 // when the last write began
 	writeTookMs  int64 // how long the last successful write took
 
-	needsRoom  bool    // the storage is full, so an older run must be deleted first
-	size       int     // size in bytes of the value that was last written
-	freedBytes int     // the size of the runs that were deleted since the last successful write
-	evictions  int     // the number of runs with work that were deleted to make room
-	problem    Problem // why the storage refused this run; once set, the run is not written again
-	warned     bool    // the user has been told about a problem
+	needsRoom        bool    // the storage is full, so an older run must be deleted first
+	size             int     // size in bytes of the value that was last written
+	freedBytes       int     // the size of the runs that were deleted since the last successful write
+	evictions        int     // the number of runs with work that were deleted to make room
+	problem          Problem // why the storage refused this run; once set, the run is not written again
+	warned           bool    // the user has been told about a problem
+	warnedOfProgress bool
 
 	list       []Summary // the saved runs, newest first, as last seen
 	awaitsList bool      // the browser has yet to say which of them are open in other tabs
@@ -278,6 +279,14 @@ func (m *Model) RetryForWork() {
 	if m.problem == ProblemFull && !m.savedKind.isWork() && m.Current().kind().isWork() {
 		m.problem = ProblemNone
 		m.Save()
+	}
+}
+
+// WarnOfLostProgress says once that the progress in the course cannot be saved. It doesn't replace another warning.
+func (m *Model) WarnOfLostProgress() {
+	if !m.warnedOfProgress && m.notices.Warning.Text == "" {
+		m.warnedOfProgress = true
+		m.notices.Warn("This browser can’t save your progress. It will be gone when you close or reload the page.")
 	}
 }
 

@@ -319,7 +319,7 @@ func TestLinkDoesNotDestroyTheRun(t *testing.T) {
 	x = b.Open(t, x.Run, fragment)
 	require.Empty(t, x.Notices.Error)
 	require.Equal(t, linkHash, x.TraceHash())
-	require.Empty(t, x.Fragment, "the link was removed from the address")
+	require.Equal(t, "play", x.Fragment, "the link was removed from the address")
 	kept := x.Notices.Current.Buttons[0].Act.Arg
 	require.NoError(t, x.Forward(3))
 	after := x.TraceHash()
@@ -339,7 +339,7 @@ func TestBrokenLinkLeavesTheUsualCluster(t *testing.T) {
 	y := b.Open(t, x.Run, "run1.<script>alert(1)</script>")
 	require.Contains(t, y.Notices.Current.Text, "This link cannot be opened: ")
 	require.Equal(t, []string{"open-kept"}, pagetest.Buttons(y.Notices.Current))
-	require.Empty(t, y.Fragment)
+	require.Equal(t, "play", y.Fragment)
 	require.Equal(t, 1, y.Session.Frame.Event)
 	require.Len(t, y.Session.Frame.Nodes, 3)
 	require.True(t, y.Session.Playing)
@@ -497,7 +497,7 @@ func TestThePageBeginsWithTheStory(t *testing.T) {
 
 func TestTheClusterAfterASkippedIntroductionIsNotKept(t *testing.T) {
 	t.Parallel()
-	x := pagetest.NewBrowser().Open(t, "", "", func(s *app.Start) { s.Visit.First = true })
+	x := pagetest.NewBrowser().Open(t, "", "", func(s *app.Start) { s.Visit.Home = true })
 	require.NoError(t, x.Navigation.SkipIntro())
 	x.Pass(3_000)
 	x.Close()
@@ -506,7 +506,7 @@ func TestTheClusterAfterASkippedIntroductionIsNotKept(t *testing.T) {
 
 func TestAReloadDoesNotBringASkippedIntroductionBack(t *testing.T) {
 	t.Parallel()
-	x := pagetest.NewBrowser().Open(t, "", "", func(s *app.Start) { s.Visit.First = true })
+	x := pagetest.NewBrowser().Open(t, "", "", func(s *app.Start) { s.Visit.Home = true })
 	require.NoError(t, x.Navigation.SkipIntro())
 	x.Close()
 	require.Len(t, x.Browser.StoredRuns(x), 1, "a visit is the first only if nothing is stored")

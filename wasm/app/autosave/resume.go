@@ -31,6 +31,14 @@ func (m *Model) Resume(e Entry, record Record, lock Lock) {
 	m.window.Send(browser.ClaimRun{ID: e.ID})
 }
 
+// Reclaim asks again for a lock that the page has given up. left is the run as it was stored at that time.
+func (m *Model) Reclaim(left Entry) {
+	if left.ID == m.id {
+		m.locked, m.claimed = false, left.Value
+		m.window.Send(browser.ClaimRun{ID: m.id})
+	}
+}
+
 func (m *Model) keepLock() {
 	m.locked, m.claimed = true, ""
 	m.window.Send(browser.LockRun{ID: m.id})

@@ -339,7 +339,7 @@ func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 	for _, row := range asking {
 		a, ok := pagetest.Page(t, 1).Dispatcher.ByID(row.action)
 		require.True(t, ok)
-		if len(a.Fields) != 1 || a.Fields[0].Known == nil {
+		if len(a.Fields) != 1 || a.Fields[0].Name != "node" || a.Fields[0].Known == nil {
 			continue
 		}
 		t.Run(string(row.action), func(t *testing.T) {
@@ -349,8 +349,8 @@ func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 			legal := values(a.Fields[0].Options())
 			require.NotEmpty(t, legal)
 			last := legal[len(legal)-1]
-			if row.action == "crash-torn" {
-				last = "1" // the node that is writing
+			if row.action == "crash-torn" || row.action == "force-new-cluster" {
+				last = "1" // a node that is up, and writing
 			}
 			pagetest.Click(t, m, action.SelectNode, last)
 			lines := lineCount(m)

@@ -120,6 +120,9 @@ func TestActionsDoWhatTheyPrint(t *testing.T) {
 				require.Equal(t, before, m.Session.Script(), a.ID)
 				continue
 			}
+			if a.ID == "split-vote" { // It leaves its events for the reader to step through.
+				require.NoError(t, m.Seek(m.Session.Total()))
+			}
 			if a.ID == "mend" {
 				continue // its events depend on the run
 			}

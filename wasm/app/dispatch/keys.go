@@ -36,6 +36,8 @@ func (m *Model) ActionFor(key string) action.Invocation {
 		return action.Invocation{}
 	case m.appearance.BlackScreen:
 		return action.Invocation{ID: action.BlackScreen}
+	case m.appearance.NoCharacterKeys && isCharacter(key):
+		return action.Invocation{}
 	}
 	act, handled := m.session.Mode().Key(key)
 	isPageKey := key == "PageDown" || key == "PageUp"
@@ -56,6 +58,12 @@ func (m *Model) ActionFor(key string) action.Invocation {
 		}
 	}
 	return action.Invocation{}
+}
+
+// isCharacter reports whether a key is a letter, a digit or a sign.
+func isCharacter(key string) bool {
+	key = strings.TrimPrefix(key, "Shift+")
+	return len([]rune(key)) == 1 && key != " "
 }
 
 // withoutShift returns a key without Shift if the user only needs Shift to type its character: French keyboards

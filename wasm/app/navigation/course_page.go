@@ -50,7 +50,7 @@ var courseActions = []action.ID{
 	action.GradeResults, action.ChooseGradeFiles, action.GradeAgainst, action.SaveGrades, action.ClearGrades,
 	action.ListSavedRuns, action.OpenSavedRun, action.DeleteSavedRun, action.SaveRefusedRun,
 	action.ToggleMenu, action.OpenPalette, action.PickMatch, action.CloseDialog, action.DismissNotice, action.ShowHelp,
-	action.ToggleTheme, action.ToggleContrast, action.ToggleMotion, action.BlackScreen,
+	action.ToggleTheme, action.ToggleContrast, action.ToggleMotion, action.ToggleCharacterKeys, action.BlackScreen,
 	action.OpenManual, action.OpenTeachingGuide, action.OpenDifferences, action.OpenLessonGuide, action.OpenChallengeGuide,
 	action.OpenLicences, action.OpenOfflineSettings,
 }

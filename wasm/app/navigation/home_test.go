@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/internal/pagetest"
 )
 
-// After closing the tab in the middle of a lesson, the start page leads back to the same step.
+// After closing the tab in the middle of a lesson, the home page leads back to the same step.
 func TestNewWindowIsOfferedTheLesson(t *testing.T) {
 	t.Parallel()
 	b := pagetest.NewBrowser()
@@ -21,7 +21,8 @@ func TestNewWindowIsOfferedTheLesson(t *testing.T) {
 	}
 	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 	x.Close()
-	y := b.Open(t, "", "")
+	y := b.Open(t, "", "", func(s *app.Start) { s.Visit.Home = true })
+	require.True(t, y.Intro.IsOpen())
 	require.Equal(t, "You were in “The first election”, step 9 of 13.", y.Notices.Current.Text)
 	require.Equal(t, "Continue", y.Notices.Current.Buttons[0].Label)
 	y.Act(y.Notices.Current.Buttons[0].Act.ID, y.Notices.Current.Buttons[0].Act.Arg)
@@ -30,7 +31,7 @@ func TestNewWindowIsOfferedTheLesson(t *testing.T) {
 	y.Same(hash, event, total)
 }
 
-// The page's name leads to the start page, and from there back.
+// The page's name leads to the home page, and from there back.
 func TestHomeLosesNothing(t *testing.T) {
 	t.Parallel()
 	for name, row := range map[string]struct {
@@ -48,9 +49,7 @@ func TestHomeLosesNothing(t *testing.T) {
 			row.do(x)
 			hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 			x.Act(action.GoHome)
-			require.True(t, x.Navigation.OffersIntro())
-			require.False(t, x.Lessons.IsOpen())
-			require.Equal(t, 1, x.Session.Frame.Event)
+			require.True(t, x.Intro.IsOpen())
 			require.Equal(t, cmp.Or(row.want, "A run of "+pagetest.EventCount(total)+" from just now is kept."), x.Notices.Current.Text)
 			back := x.Notices.Current.Buttons[0].Act
 			x.Act(back.ID, back.Arg)
@@ -71,7 +70,7 @@ func TestHomeNeedsTheStorage(t *testing.T) {
 	require.NoError(t, x.Forward(30))
 	x.Send(app.SaveNow{})
 	event := x.Session.Frame.Event
-	x.Act(action.GoHome)
+	require.ErrorContains(t, x.Update(app.Act{ID: action.GoHome}), "would lose it")
 	require.Equal(t, event, x.Session.Frame.Event)
 }
 
@@ -86,4 +85,15 @@ func TestLeavingALessonKeepsTheRun(t *testing.T) {
 	x.Same(hash, event, total)
 	x.Act(action.OpenLesson, "first-election")
 	require.Equal(t, step, x.Lessons.Player().Slide().Step)
+}
+
+func TestLearnContinuesTheLatestLesson(t *testing.T) {
+	t.Parallel()
+	b := pagetest.NewBrowser()
+	x := b.Open(t, "", "")
+	for _, name := range []string{"a-write", "snapshot"} {
+		x.Act(action.OpenLesson, name)
+	}
+	x.Act(action.GoToFreePlay)
+	require.Equal(t, "snapshot", b.Open(t, "", "course").Course.Path().Next.Name)
 }

@@ -14,11 +14,15 @@ import (
 // Location is an entry in the browser's history.
 type Location struct {
 	Page     string `json:"page"`     // names a lesson, a challenge, the introduction or a view of the course page; "" is free play
-	Fragment string `json:"fragment"` // the URL's fragment; "" outside the course
+	Fragment string `json:"fragment"` // the URL's fragment; "" on the home page and at ownPage
 	Run      string `json:"run"`      // the ID of the run, which may not be saved
-
-	HomeVisits int `json:"-"` // how often the user has gone to the start page, which is free play but gets a new entry
 }
+
+// The fragments of the tabs Play and Read etcd logs.
+const (
+	PlayLink = "play"
+	LogsLink = "logs"
+)
 
 // ownPage is the Page of results, and of lessons and challenges that are not in the course.
 const ownPage = "own"
@@ -26,7 +30,7 @@ const ownPage = "own"
 // Location returns where the user is.
 func (m *Model) Location() Location {
 	bookmark := m.session.RunMode().Bookmark()
-	at := Location{Run: m.autosave.ID(), HomeVisits: m.homeVisits}
+	at := Location{Run: m.autosave.ID()}
 	switch attempt := bookmark.Attempt; {
 	case m.ShowsCourse():
 		at.Page, at.Fragment = string(m.course.View), string(m.course.View)
@@ -38,6 +42,8 @@ func (m *Model) Location() Location {
 		at.Page, at.Fragment = course.ChallengeLink(attempt.Name), course.ChallengeLink(attempt.Name)
 	case attempt != nil, bookmark.Link != "":
 		at.Page = ownPage
+	default:
+		at.Fragment = PlayLink
 	}
 	return at
 }
@@ -50,8 +56,8 @@ func (m *Model) IsLoading() bool {
 
 // link returns the fragment that opens a location without its run, or "".
 func (at Location) link() string {
-	if at.Page == intro.Link {
-		return intro.Link
+	if at.Page == intro.Link || at.Page == "" {
+		return at.Page
 	}
 	return at.Fragment
 }
@@ -66,12 +72,11 @@ func (v *Visit) ReturnTo(at Location) {
 	if last.Attempt != nil && course.ChallengeLink(last.Attempt.Name) == at.Page {
 		at.Run = v.Run // This tab's latest attempt goes on from the earlier ones.
 	}
-	wasFreePlay := last.Lesson == "" && last.Attempt == nil
 	isSaved := v.savedRun(at.Run).Value != ""
-	if isSaved || !wasFreePlay {
+	if isSaved || !isFreePlay(last) {
 		v.Run = at.Run
 	}
-	v.Fragment = cmp.Or(at.link(), v.Fragment)
+	v.Fragment, v.Home = cmp.Or(at.link(), v.Fragment), false
 	if isSaved && at.showsRun() {
 		v.Fragment = ""
 	}
@@ -134,8 +139,5 @@ func (m *Model) reopen(e autosave.Entry, locked bool) bool {
 		lock = autosave.LockHeld
 	}
 	m.resume(e, lock)
-	if e.ID == m.autosave.ID() && m.lessons.HasLesson() {
-		m.dismissRunIsBack() // The reopened lesson is obvious without a notice.
-	}
 	return m.session.Run() != before
 }

@@ -2,6 +2,7 @@ package navigation
 
 import (
 	"glassraft/core"
+	"glassraft/core/say"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
@@ -26,12 +27,11 @@ type Model struct {
 
 	home           cluster   // the cluster of the start page
 	homeGeneration int       // the session's Generation when it last got that cluster
-	homeVisits     int       // see Location
 	runBeforeLink  string    // while a linked lesson or challenge is loading: the ID of the run that was open before; "" if none
 	destination    *Location // where the browser's Back or Forward leads, while its run is loading; otherwise nil
 	playCandidates []string  // the IDs of the saved runs that Play may return to; it waits for the first
 	ownRun         string    // while an example is open: the ID of the run that the user left for it; "" if none
-	offerDuring    string    // the ID of the first run, until the page knows which saved run to offer; otherwise ""
+	offerDuring    string    // the ID of the run behind the offer, until the page knows which saved run to offer; otherwise ""
 	left           leftCluster
 
 	session    *session.Model
@@ -115,6 +115,9 @@ func (m *Model) SkipIntro() error {
 		return err
 	}
 	m.autosave.StartUntouchedRun() // Otherwise a reload would bring the introduction back.
+	if m.offerDuring != "" {       // The list of runs is still on its way.
+		m.offerDuring = m.autosave.ID()
+	}
 	m.panels.Open(tab)
 	m.session.SetMode(&startPage{})
 	return nil
@@ -130,25 +133,31 @@ func (m *Model) startOver(nodes int) error {
 	return nil
 }
 
-// goHome shows the start page. The current run stays saved, and a notice leads back to it.
+// goHome shows the home page, unless that would lose the user's work. A notice leads back to the current run, or else to the
+// latest saved one.
 func (m *Model) goHome() error {
+	if m.autosave.ReloadLosesRun() {
+		return say.Error("this browser can’t save the run, so the home page would lose it; open that in a new tab instead")
+	}
 	m.stopLoading()
-	m.homeVisits++
-	left := m.autosave.Current()
-	left.ID = m.autosave.SaveIfTouched()
-	if err := m.startOver(m.freshNodes()); err != nil {
+	if err := m.showRun(); err != nil {
 		return err
 	}
-	m.dialogs.Close()
-	m.panels.ShowDefaultTab()
-	m.session.SetMode(&startPage{})
-	if left.ID != "" {
+	left := m.autosave.Current()
+	left.ID = m.autosave.SaveIfTouched()
+	if err := m.intro.Start(); err != nil {
+		return err
+	}
+	if left.ID != "" && m.autosave.CanSave() {
 		m.offerRun(left)
+	} else if len(m.autosave.Runs()) > 0 {
+		m.offerDuring = m.autosave.ID()
+		m.window.Send(browser.ListRuns{}) // OfferLatestRun goes on from here.
 	}
 	return nil
 }
 
-// OpenActions returns the actions that open a file or the start page.
+// OpenActions returns the actions that open a file, a new cluster or the home page.
 func (m *Model) OpenActions() []action.Action {
 	return []action.Action{
 		{
@@ -160,8 +169,8 @@ func (m *Model) OpenActions() []action.Action {
 			Do: func(string) error { return m.startOver(m.freshNodes()) },
 		},
 		{
-			ID: action.GoHome, Help: "Go to the start page; this run stays saved",
-			Enabled: func() bool { return m.autosave.CanSave() && !m.intro.IsOpen() },
+			ID: action.GoHome, Help: "Go to the home page; this run stays saved",
+			Enabled: func() bool { return !m.intro.IsOpen() },
 			Do:      action.NoArg(m.goHome),
 		},
 	}

@@ -37,7 +37,7 @@ func navigator(t *testing.T) (*apptest.Page, *navigation.Model) {
 	choices := settings.New(page.Window, page.Appearance, page.Session, list)
 	lessons := lesson.New(page.Session, list, &drafts, &saver, page.Panels, page.Dialogs, page.Notices, page.Appearance, page.Window)
 	line := timeline.New(page.Session, page.Dialogs)
-	first := intro.New(&lessons, page.Session, page.Panels, &stage.Model{}, &line, page.Dialogs, &choices, page.Appearance)
+	first := intro.New(&lessons, page.Session, page.Panels, &stage.Model{}, &line, page.Dialogs, page.Appearance)
 	challenges := challenge.New(page.Session, list, &lessons, &saver, page.Panels, page.Dialogs, page.Notices, page.Appearance, page.Window)
 	m := navigation.New(page.Session, &lessons, &challenges, &first, list, &saver, &choices, page.Panels, page.Dialogs, page.Notices, page.Window,
 		func(do func() error) error { return do() }, func() error { return nil })
@@ -57,9 +57,9 @@ func TestWhatAVisitStartsWith(t *testing.T) {
 		nodes  int
 		banner string
 	}{
-		"a first visit":           {navigation.Visit{First: true}, session.ModeIntro, 5, ""},
+		"a first visit":           {navigation.Visit{Home: true}, session.ModeIntro, 5, ""},
 		"a later visit":           {navigation.Visit{}, session.ModeFreePlay, 3, ""},
-		"a link on a first visit": {navigation.Visit{First: true, Fragment: fragment}, session.ModeFreePlay, 7, ""},
+		"a link on a first visit": {navigation.Visit{Home: true, Fragment: fragment}, session.ModeFreePlay, 7, ""},
 		"a broken link":           {navigation.Visit{Fragment: "nonsense"}, session.ModeFreePlay, 3, "This link cannot be opened: the part after its # has an unknown beginning; links look like #course or #lesson.first-election."},
 	} {
 		page, m := navigator(t)
@@ -189,27 +189,14 @@ func TestTheStartPagePlaysAndOffersTheIntroduction(t *testing.T) {
 	page, m := navigator(t)
 	require.True(t, m.OffersIntro())
 	page.Window.Narrow = true
-	require.NoError(t, m.Start(navigation.Visit{First: true}))
+	require.NoError(t, m.Start(navigation.Visit{Home: true}))
 	require.NotContains(t, apptest.Enabled(m.OpenActions()), action.GoHome)
-	requireStartPage := func() {
-		t.Helper()
-		require.Equal(t, []any{true, true, false, panels.TabStory}, []any{m.OffersIntro(), page.Session.Playing, page.Dialogs.IsOpen(), page.Panels.Tab})
-		m.WithdrawOffer()
-		page.Panels.Open(panels.TabNext)
-		page.Dialogs.Open(dialog.Help)
-	}
-	m.WithdrawOffer()
 	require.NoError(t, m.SkipIntro())
-	requireStartPage()
-	page.Run(t, "crash 1")
+	require.Equal(t, []any{true, true, panels.TabStory}, []any{m.OffersIntro(), page.Session.Playing, page.Panels.Tab})
+	page.Dialogs.Open(dialog.Help)
 	require.NoError(t, page.Do(t, m.OpenActions(), action.GoHome, ""))
-	requireStartPage()
-
-	page.Notices.Dismiss()
-	require.NoError(t, page.Do(t, m.OpenActions(), action.GoHome, ""))
+	require.False(t, page.Dialogs.IsOpen())
 	require.Zero(t, page.Notices.Current, "nothing was done in that run")
-	page.Window.Clock = nil
-	require.NotContains(t, apptest.Enabled(m.OpenActions()), action.GoHome)
 }
 
 func TestTheStartPagePlaysOnlyBehindABrokenLink(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/transaction"
@@ -69,8 +70,8 @@ func (m *Model) OpenLink(fragment string) error {
 		m.course.QueryChanges = min(len(query), 1) // A question gets the focus again.
 		return err
 	}
-	if link.IsGiven(fragment) {
-		return transaction.NoRollback(m.openGiven(fragment))
+	if opensDialog(fragment) {
+		return transaction.NoRollback(m.openDialog(fragment))
 	}
 	m.CloseCourse()
 	previous := m.autosave.SaveIfTouched()
@@ -81,10 +82,16 @@ func (m *Model) OpenLink(fragment string) error {
 	return transaction.NoRollback(err)
 }
 
-// openGiven opens a link to given logs. The run stays behind its dialog.
-func (m *Model) openGiven(fragment string) error {
+func opensDialog(fragment string) bool { return fragment == LogsLink || link.IsGiven(fragment) }
+
+// openDialog opens the dialog for etcd's logs, or a link to given logs. The run stays behind it.
+func (m *Model) openDialog(fragment string) error {
 	m.autosave.SaveIfTouched()
 	m.notices.Dismiss()
+	if fragment == LogsLink {
+		m.dialogs.Open(dialog.Logs)
+		return nil
+	}
 	err := m.OpenGiven(fragment)
 	if err != nil {
 		m.dialogs.Close() // It would cover the notice.
@@ -96,8 +103,11 @@ func (m *Model) openGiven(fragment string) error {
 // openLink opens the run or the lesson of a link. previous is the ID of the run that was open before; "" if there was none.
 func (m *Model) openLink(fragment, previous string) error {
 	m.notices.Dismiss()
-	if fragment == intro.Link {
-		return m.intro.Start()
+	switch fragment {
+	case intro.Link:
+		return m.goHome()
+	case PlayLink:
+		return m.goToFreePlay()
 	}
 	err := m.atomically(func() error {
 		if name, is := course.ParseChallengeLink(fragment); is {

@@ -95,7 +95,7 @@ func TestPlayHasThreeNodesOnAPhone(t *testing.T) {
 		m, err := app.New(app.DefaultCluster())
 		require.NoError(t, err)
 		window.TabID, window.Clock = "t", func() int64 { return 1 }
-		pagetest.Send(t, m, app.Start{Window: window, Visit: navigation.Visit{First: true}})
+		pagetest.Send(t, m, app.Start{Window: window, Visit: navigation.Visit{Home: true}})
 		for _, id := range presses {
 			pagetest.Press(t, m, id)
 		}

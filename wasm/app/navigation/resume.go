@@ -31,7 +31,7 @@ func (m *Model) showRunNotice(text say.Text, buttons ...notice.Button) {
 }
 
 // OfferLatestRun offers the newest saved run that the user has worked on and that no tab has open. It is called whenever the
-// browser has listed the runs, but acts only the first time, and only if the page still shows the new cluster that it started with.
+// browser has listed the runs, but acts only once after offerDuring was set, and only while that run is open.
 func (m *Model) OfferLatestRun() {
 	isDue := m.offerDuring == m.autosave.ID() && m.notices.Current.Text == ""
 	m.offerDuring = ""
@@ -56,7 +56,11 @@ func (m *Model) offerRun(r autosave.Summary) {
 	}
 	if r.Lesson == "" {
 		text := say.Count(r.Total, "A run of {n} event from {ago} is kept.", "A run of {n} events from {ago} is kept.", m.autosave.FormatAge(r.Written))
-		m.showRunNotice(text, openButton("Open it", r.ID), deleteButton(r.ID))
+		if m.intro.IsOpen() {
+			m.showRunNotice(text, openButton("Continue", r.ID))
+		} else {
+			m.showRunNotice(text, openButton("Open it", r.ID), deleteButton(r.ID))
+		}
 		return
 	}
 	m.course.FetchLessons(m.window)
@@ -137,17 +141,16 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 	} else {
 		m.autosave.Resume(e, record, lock)
 	}
-	isFreePlay := record.Lesson == "" && record.Attempt == nil
-	if isFreePlay && record.Untouched && record.Title == "" { // It stands in for the start page's cluster.
+	if isFreePlay(record) && record.Untouched && record.Title == "" { // It stands in for the start page's cluster.
 		m.homeGeneration = m.session.Generation
 	}
 	switch {
 	case lock == autosave.LockRefused:
 		m.showRunNotice(copyNotice)
-	case m.challenges.IsOpen(): // The moves are in plain view.
+	case inLesson: // The step, or the moves of a challenge, are in plain view.
 	default:
 		var buttons []notice.Button
-		if !inLesson && record.Lesson != "" {
+		if record.Lesson != "" {
 			buttons = append(buttons, notice.NewButton("Back to the lesson", action.OpenLesson, record.Lesson))
 		}
 		text := runIsBack
@@ -157,6 +160,8 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		m.showRunNotice(text, append(buttons, notice.NewButton("Start a fresh one", action.StartOver, ""))...)
 	}
 }
+
+func isFreePlay(r autosave.Record) bool { return r.Lesson == "" && r.Attempt == nil }
 
 // showRefusal says why a saved run cannot be opened, and offers it as a file.
 func (m *Model) showRefusal(id string, run []byte, err error) {

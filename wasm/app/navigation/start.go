@@ -2,14 +2,13 @@ package navigation
 
 import (
 	"glassraft/wasm/app/autosave"
-	"glassraft/wasm/app/link"
 	"glassraft/wasm/mode/course"
 )
 
 // Visit describes how the user came to the page, and what the browser has stored.
 type Visit struct {
 	Fragment string // the fragment of the page's URL; "" if it has none
-	First    bool   // this is the visitor's first time here, and the page is not embedded in another one
+	Home     bool   // without a link or a run, show the home page
 
 	Run       string // the ID of the run that this tab showed before a reload; "" if there was none
 	RunFailed bool   // the page did not finish opening that run last time
@@ -58,14 +57,14 @@ func (v Visit) savedRun(id string) autosave.Entry {
 
 // Start opens the run of the link, or the run that this tab had, or the introduction, or else plays the cluster of the
 // start page. If a link cannot be opened, it returns no error: a notice says so, which is visible on every screen. The link
-// to the course page opens that page in front of the run, and a link to given logs its dialog.
+// to the course page opens that page in front of the run, and a link to logs its dialog.
 func (m *Model) Start(v Visit) error {
 	fragment := v.Fragment
 	view := course.ParseView(fragment)
-	if view == "" && !link.IsGiven(fragment) {
+	if view == "" && !opensDialog(fragment) {
 		return m.startRun(v)
 	}
-	v.Fragment, v.First = "", false
+	v.Fragment, v.Home = "", false
 	if err := m.startRun(v); err != nil {
 		return err
 	}
@@ -73,7 +72,7 @@ func (m *Model) Start(v Visit) error {
 		m.dismissRunIsBack() // The run is out of sight.
 	}
 	if view == "" {
-		_ = m.openGiven(fragment) // A notice shows the error.
+		_ = m.openDialog(fragment) // A notice shows the error.
 		return nil
 	}
 	return m.openCourse(view)
@@ -86,7 +85,14 @@ func (m *Model) startRun(v Visit) error {
 	m.autosave.StartRun()
 	m.autosave.MarkUntouched()
 
-	switch last := v.lastRun(); {
+	last := v.lastRun()
+	if record, err := last.Read(); v.Fragment == PlayLink && err == nil && isFreePlay(record) {
+		v.Fragment = "" // This tab's own run comes first.
+	}
+	switch {
+	case v.Fragment == PlayLink:
+		m.session.Autoplay()
+		return m.goToFreePlay()
 	case v.Fragment != "":
 		previous := ""
 		if record, err := last.Read(); err == nil && !record.Untouched {
@@ -100,8 +106,8 @@ func (m *Model) startRun(v Visit) error {
 	case last.Value != "":
 		m.resume(last, autosave.LockUnknown)
 		return nil
-	case v.First:
-		return m.intro.Start()
+	case v.Home:
+		return m.goHome()
 	default:
 		m.offerDuring = m.autosave.ID()
 	}

@@ -31,7 +31,7 @@ func TestTheRunWaitsBehindTheCoursePage(t *testing.T) {
 	require.Zero(t, m.Panels.Selection)
 
 	pagetest.Act(t, m, action.GoToFreePlay, "")
-	require.Empty(t, m.Navigation.Location().Fragment)
+	require.Equal(t, "play", m.Navigation.Location().Fragment)
 	require.True(t, m.Session.InMode(session.ModeFreePlay))
 	require.True(t, m.Moving())
 	require.Equal(t, hash, m.TraceHash())
@@ -88,7 +88,7 @@ func TestAReloadKeepsTheCoursePageAndTheLessonBehindIt(t *testing.T) {
 
 func TestTheWaysLeadOutOfTheIntroduction(t *testing.T) {
 	t.Parallel()
-	first := func(s *app.Start) { s.Visit.First = true }
+	first := func(s *app.Start) { s.Visit.Home = true }
 	for id, want := range map[action.ID]session.ModeName{action.ListLessons: session.ModeCourse, action.GoToFreePlay: session.ModeFreePlay} {
 		x := pagetest.NewBrowser().Open(t, "", "", first)
 		hash := pagetest.NewBrowser().Open(t, "", "").TraceHash() // of the start page

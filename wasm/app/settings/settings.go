@@ -28,6 +28,8 @@ type storedSettings struct {
 	ByEvents bool   `json:"byEvents,omitempty"` // stored copies may also have "step", which is ignored
 	Lessons  string `json:"lessons"`            // the progress in each lesson: see course.Model.EncodeProgress
 	Tools    bool   `json:"tools,omitempty"`
+	NoKeys   bool   `json:"noKeys,omitempty"`
+	Latest   string `json:"latest,omitempty"` // the name of a lesson
 }
 
 const version = 1
@@ -65,6 +67,8 @@ func (m *Model) Load(text string, systemReducedMotion bool) {
 		}
 		m.course.DecodeProgress(s.Lessons)
 		m.session.ByEvents = s.ByEvents
+		m.appearance.NoCharacterKeys = s.NoKeys
+		m.course.Latest = s.Latest
 	}
 	m.saved = m.current()
 	m.ReadAchievements()
@@ -135,11 +139,14 @@ func (m *Model) merge(stored storedSettings) storedSettings {
 	if now.ByEvents != was.ByEvents {
 		stored.ByEvents = now.ByEvents
 	}
+	if now.NoKeys != was.NoKeys {
+		stored.NoKeys = now.NoKeys
+	}
+	if now.Latest != was.Latest {
+		stored.Latest = now.Latest
+	}
 	return stored
 }
-
-// MarkDirty makes the next Save write the settings even without a change.
-func (m *Model) MarkDirty() { m.saved = storedSettings{} }
 
 func (m *Model) current() storedSettings {
 	s := storedSettings{
@@ -149,6 +156,8 @@ func (m *Model) current() storedSettings {
 		Tools:    m.appearance.Tools,
 		Speed:    session.Speeds[m.session.Speed],
 		ByEvents: m.session.ByEvents,
+		NoKeys:   m.appearance.NoCharacterKeys,
+		Latest:   m.course.Latest,
 		Lessons:  m.course.EncodeProgress(),
 	}
 	switch {

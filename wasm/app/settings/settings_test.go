@@ -54,10 +54,10 @@ func TestOnlyValidSettingsApplyAndAreWrittenBack(t *testing.T) {
 		m := settings.New(page.Window, page.Appearance, page.Session, &course.Model{})
 		m.Load(row.stored, true)
 		require.Equal(t, row.reducedMotion, page.Appearance.ReducedMotion, name)
-		m.MarkDirty()
+		page.Appearance.NoCharacterKeys = true
 		m.Save()
 		m.Save()
-		require.Equal(t, []browser.Request{browser.SaveSettings{Value: row.want}}, page.Window.TakeRequests(), name)
+		require.Equal(t, []browser.Request{browser.SaveSettings{Value: strings.Replace(row.want, "}", `,"noKeys":true}`, 1)}}, page.Window.TakeRequests(), name)
 	}
 }
 

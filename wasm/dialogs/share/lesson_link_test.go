@@ -213,7 +213,7 @@ func TestReloadBringsTheOwnLessonBack(t *testing.T) {
 	require.Equal(t, x.Lessons.Player().Slide(), y.Lessons.Player().Slide())
 	require.Equal(t, panels.TabLesson, y.Panels.Tab)
 	require.Equal(t, x.Run, y.Run, "it is the same run")
-	require.Equal(t, []string{"start-anew"}, pagetest.Buttons(y.Notices.Current))
+	require.Empty(t, pagetest.Buttons(y.Notices.Current))
 
 	require.NoError(t, y.Do("crash 1"))
 	z := y.Again()

@@ -103,7 +103,7 @@ func embedCode(address string) string {
 	}
 	folder := page[:strings.LastIndexByte(page, '/')+1]
 	source := strings.ReplaceAll(strings.ReplaceAll(folder+"embed.html"+query+"#"+fragment, "&", "&amp;"), `"`, "&quot;")
-	return `<iframe src="` + source + `" title="Glassraft" width="100%" height="640" style="border: 0" loading="lazy"></iframe>`
+	return `<iframe src="` + source + `" title="Glassraft" width="100%" height="640" style="border: 0" loading="lazy" allow="clipboard-write"></iframe>`
 }
 
 // Fragment returns the fragment of a link to the run. It returns link.ErrRunTooLong if the run is too long.

@@ -56,8 +56,11 @@ func scriptOfPatches(t require.TestingT) string {
 	return ""
 }
 
-// AllowsAttribute reports whether patch.js sets an attribute with this name.
-func (l Lists) AllowsAttribute(name string) bool {
+// AllowsAttribute reports whether patch.js sets an attribute with this name and value.
+func (l Lists) AllowsAttribute(name, value string) bool {
+	if name == "href" {
+		return strings.HasPrefix(value, "#")
+	}
 	lower := strings.ToLower(name)
 	return l.attributeName.MatchString(lower) && !strings.HasPrefix(lower, "on") && !l.attributesRefused[lower]
 }

@@ -112,7 +112,7 @@ func WellFormed(t require.TestingT, l Lists, s vdom.Scene) {
 		require.True(t, l.Tags[e.Tag], "patch.js refuses <%s>", e.Tag)
 		names := map[string]bool{}
 		for _, a := range e.Attrs {
-			require.True(t, l.AllowsAttribute(a.Name), "patch.js refuses %s=", a.Name)
+			require.True(t, l.AllowsAttribute(a.Name, a.Value), "patch.js refuses %s=", a.Name)
 			require.False(t, names[a.Name], "%s has %s= twice", e.Key, a.Name)
 			require.NotEmpty(t, a.Value, "%s of %s", a.Name, e.Key)
 			names[a.Name] = true
@@ -160,7 +160,7 @@ func ControlsMeanSomething(t require.TestingT, s vdom.Scene) {
 			}
 		}
 		role := Attr(e, "role")
-		presses := e.Tag == "button" || role == "button" || role == "option" || role == "cell"
+		presses := e.Tag == "button" || Attr(e, "href") != "" || role == "button" || role == "option" || role == "cell"
 		for _, name := range []string{"data-act", "data-change"} {
 			if act := Attr(e, name); act != "" {
 				require.True(t, knownActions()[action.ID(act)], "%s is for the unknown action %q", e.Key, act)
@@ -178,7 +178,7 @@ func ControlsMeanSomething(t require.TestingT, s vdom.Scene) {
 		case role == "button", role == "slider":
 			require.Equal(t, "0", Attr(e, "tabindex"), "%s is out of reach of the keyboard", e.Key)
 		case role == "option":
-			require.NotEmpty(t, Attr(e, "aria-selected"), e.Key)
+			require.NotEmpty(t, Attr(e, "aria-selected")+Attr(e, "aria-current"), e.Key)
 		case role == "listbox":
 			require.True(t, Attr(e, "tabindex") == "0" || e.Key == "palette.list", "%s is out of reach of the keyboard", e.Key)
 		}

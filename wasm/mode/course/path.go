@@ -61,6 +61,7 @@ type Path struct {
 func (m *Model) Path() Path {
 	var p Path
 	all, onward := m.items(), 0
+	p.Started = m.Latest != ""
 	for _, l := range all {
 		if !l.IsShort {
 			continue
@@ -79,8 +80,9 @@ func (m *Model) Path() Path {
 		}
 		p.Lessons = append(p.Lessons, l)
 	}
+	unfinished := slices.DeleteFunc(slices.Clone(all), func(l Item) bool { return l.Name != m.Latest || l.Read })
 	// Lessons that the reader has skipped, or whose questions they have, come after the rest of the path.
-	for _, l := range slices.Concat(p.Lessons[onward:], p.Lessons, all) {
+	for _, l := range slices.Concat(unfinished, p.Lessons[onward:], p.Lessons, all) {
 		if !l.Done {
 			p.Next = l
 			break

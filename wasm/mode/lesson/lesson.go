@@ -105,6 +105,7 @@ func (m *Model) IsAtLinkedStep() bool { return m.Mode().linkedStep == max(m.Play
 func (m *Model) RecordProgress() {
 	if p := m.Player(); p.Lesson != "" && !p.LeftScript() && !m.IsAtLinkedStep() {
 		m.Mode().linkedStep = 0
+		m.course.Latest = p.Lesson
 		m.course.RecordProgress(p.Lesson, course.Progress{Step: max(p.Step(), 1), Steps: p.Steps()})
 		if p.Cursor() == p.Len() {
 			m.course.RecordRead(p.Lesson)

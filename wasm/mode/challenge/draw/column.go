@@ -90,7 +90,7 @@ func drawHelp(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 		advice := say.Text("Go back, and try another way. If the page finds the move that went wrong, it will mark it; that can take a minute.")
 		b.Text(parent, "challenge.stuck", "p", advice, "class", "how", "data-testid", "challenge-stuck")
 	}
-	hints := b.Add(parent, "challenge.hints", "div", "class", "outcome", "aria-live", "polite")
+	hints := b.Add(parent, "challenge.hints", "div", "class", "outcome", "data-speak", "parts")
 	for i, hint := range s.Challenge.Hints[:s.Hints] {
 		key := "challenge.hint." + strconv.Itoa(i)
 		drawLead(b, hints, key, "tip", "challenge-hint-text", say.Fill("Hint {number} of {total}.", i+1, len(s.Challenge.Hints)), hint,
@@ -113,7 +113,7 @@ func drawReasons(b *ui.Builder, parent string, s *game.Mode) {
 			"data-act", string(action.ChooseReason), "data-arg", n, "data-testid", "challenge-reason",
 			"aria-pressed", strconv.FormatBool(i == s.Reason), "data-focus", ui.When(i == 0, focusAt(s, game.FocusReasons)))
 	}
-	answer := b.Add(parent, "challenge.answer", "div", "class", "outcome", "aria-live", "polite")
+	answer := b.Add(parent, "challenge.answer", "div", "class", "outcome", "data-speak", "parts")
 	if s.Refuted { // Without a reply of its own, the reason may be true. The words must not tell whether another one is right.
 		drawLead(b, answer, "challenge.refuted", "box bad", "challenge-refuted", "Not convincing.",
 			cmp.Or(s.Challenge.Reasons[s.Reason].Why, "Keep trying, or look for another reason."), "data-in-view", "yes")

@@ -16,7 +16,7 @@ const outOfReach say.Text = "After this move, the goal was out of reach."
 // drawVerdict draws the heading of the possible moves, or says how the attempt has ended.
 func drawVerdict(b *ui.Builder, parent string, s *game.Mode) {
 	text, class := describeVerdict(s)
-	heading := b.Add(parent, "challenge.verdict", "h3", "class", ui.Either(isPlaying(s), "instruction", class), "aria-live", "polite", "tabindex", "-1",
+	heading := b.Add(parent, "challenge.verdict", "h3", "class", ui.Either(isPlaying(s), "instruction", class), "data-speak", "parts", "tabindex", "-1",
 		"data-testid", "challenge-verdict", "data-focus", focusAt(s, game.FocusVerdict), "data-in-view", ui.When(hasWon(s) || s.IsDeadEnd(), "yes"))
 	if class != "" {
 		drawTick(b, heading, heading+"."+class, class)
@@ -51,7 +51,7 @@ func describeVerdict(s *game.Mode) (text say.Text, class string) {
 // drawNews has screen readers announce what the shown move did.
 func drawNews(b *ui.Builder, parent string, s *game.Mode) {
 	at := s.Shown().Count
-	news := b.Add(b.Add(parent, "challenge.news", "div", "class", "aside"), "challenge.news.region", "div", "class", "outcome", "role", "status")
+	news := b.Add(b.Add(parent, "challenge.news", "div", "class", "aside"), "challenge.news.region", "div", "class", "outcome", "data-speak", "parts")
 	if outcome := s.Steps()[at].Outcome; outcome != "" {
 		b.Text(news, "challenge.news."+strconv.Itoa(at), "p", outcome)
 	}

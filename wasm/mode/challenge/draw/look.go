@@ -19,6 +19,7 @@ func Look(m *app.Model) ui.Look {
 	look.Screen, look.Bar, look.HelpKeys = drawChallenge, drawAuthorBar, drawChallengeKeys
 	look.Dialogs = map[dialog.Kind]ui.DrawFunc{dialog.Share: drawChallengeShareDialog}
 	look.Header = ui.HeaderLook{Way: action.Challenges, Violated: describeViolations(m)}
+	look.Header.Title = cmp.Or(s.Challenge.Title, describeKind(m, s))
 	look.Stage = ui.StageLook{
 		Messages: drawParkedMessages,
 		Overlay:  drawChallengeOverlay,
@@ -34,7 +35,6 @@ func Look(m *app.Model) ui.Look {
 		look.Stage.Bands = ui.NoBands
 		return look
 	}
-	look.Header.Title = cmp.Or(s.Challenge.Title, describeKind(m, s))
 	if isTaskFoldable(m, s) {
 		look.Header.Unfolds, look.Header.IsUnfolded = action.UnfoldTask, s.ShowsTask
 	}

@@ -26,7 +26,7 @@ func drawQuiz(b *ui.Builder, m *app.Model, s *game.Mode) {
 	b.AddGroup("quiz.right", nil, func() {
 		right := b.Add(ui.RootChallengePanel, "quiz.right", "div", "class", "quiz-side")
 		// The region stays from round to round, so that screen readers announce the marks when they appear in it.
-		b.Text(right, "quiz.status", "p", describeAnswers(c, answers), "class", "aside", "role", "status", "data-testid", "quiz-status")
+		b.Text(right, "quiz.status", "p", describeAnswers(c, answers), "class", "aside", "data-speak", "parts", "data-testid", "quiz-status")
 		if c != nil {
 			drawQuizRound(b, right, m, s, c, answers)
 		} else {
@@ -73,7 +73,7 @@ func drawQuizRound(b *ui.Builder, parent string, m *app.Model, s *game.Mode, c *
 	if len(s.Challenge.Hints) > 0 {
 		b.ActionButton(row, m, action.ShowHint, ui.When(s.Hints > 0, "Another hint"))
 	}
-	hints := b.Add(parent, "quiz.hints", "div", "class", "outcome", "aria-live", "polite", "data-in-view", focusAt(s, game.FocusHints))
+	hints := b.Add(parent, "quiz.hints", "div", "class", "outcome", "data-speak", "parts", "data-in-view", focusAt(s, game.FocusHints))
 	for i, hint := range s.Challenge.Hints[:s.Hints] {
 		b.Text(hints, "quiz.hint."+strconv.Itoa(i), "p", hint, "class", "tip", "data-testid", "quiz-hint")
 	}

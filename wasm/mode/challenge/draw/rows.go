@@ -124,7 +124,7 @@ func describeUsesLeft(move challenge.Move) say.Text {
 // drawPieceWithoutRow says why the chosen node or message has no move.
 func drawPieceWithoutRow(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	piece := m.Panels.Selection
-	region := b.Add(parent, "challenge.chosen", "div", "class", "outcome", "role", "status")
+	region := b.Add(parent, "challenge.chosen", "div", "class", "outcome", "data-speak", "parts")
 	if piece == (panels.Selection{}) || s.RowOf(piece).HasPiece() {
 		return
 	}

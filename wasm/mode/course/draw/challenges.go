@@ -79,7 +79,7 @@ func drawChallengesHead(b *ui.Builder, m *app.Model, page string, all []course.C
 	b.Text(words, "challenges.status", "p", status, "role", "status", "data-testid", "challenges-status")
 	for _, c := range all {
 		if !c.Solved {
-			button := addChallengeButton(b, head, c, "challenges-next", "primary")
+			button := addChallengeLink(b, head, c, "challenges-next", "primary")
 			b.Text(button, button+".label", "span", say.Fill(ui.Either(solved > 0, "Continue: {title}", "Start: {title}"), c.Title))
 			b.LineIcon(button, ui.IconArrow)
 			return
@@ -87,14 +87,15 @@ func drawChallengesHead(b *ui.Builder, m *app.Model, page string, all []course.C
 	}
 }
 
-// addChallengeButton adds an empty button that opens a challenge.
-func addChallengeButton(b *ui.Builder, parent string, c course.ChallengeItem, testID, class string) string {
-	return b.Add(parent, parent+".button", "button", "type", "button", "class", class, "data-act", string(action.OpenChallenge), "data-arg", c.Name, "data-testid", testID)
+// addChallengeLink adds an empty link that opens a challenge.
+func addChallengeLink(b *ui.Builder, parent string, c course.ChallengeItem, testID, class string) string {
+	return b.Add(parent, parent+".button", "a", "href", "#"+course.ChallengeLink(c.Name), "class", class,
+		"data-act", string(action.OpenChallenge), "data-arg", c.Name, "data-testid", testID)
 }
 
 func drawChallengeCard(b *ui.Builder, m *app.Model, list string, c course.ChallengeItem) {
 	key := b.Add(list, list+"."+c.Name, "li")
-	button := addChallengeButton(b, key, c, "challenge."+c.Name, ui.When(c.Solved, "solved"))
+	button := addChallengeLink(b, key, c, "challenge."+c.Name, ui.When(c.Solved, "solved"))
 	picture := b.Add(button, key+".picture", "svg:svg", "viewBox", "0 0 64 64", "class", "challenge-picture", "aria-hidden", "true")
 	for i, shape := range challengePictures[c.Kind] {
 		b.Add(picture, picture+"."+strconv.Itoa(i), "svg:path", "class", shape[0], "d", shape[1])

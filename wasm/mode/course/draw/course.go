@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"strconv"
+	"strings"
 
 	"glassraft/core/say"
 	"glassraft/wasm/app"
@@ -18,9 +19,11 @@ func Look(m *app.Model) ui.Look {
 	look := ui.UsualLook(m)
 	look.Parts, look.Screen = ui.PartMenus, drawCoursePage
 	look.Page = map[string]string{"data-course": "yes"}
-	look.Header.Way = action.ListLessons
+	look.Header.Way, look.Header.Title = action.ListLessons, "Raft in one hour"
 	if m.Navigation.ShowsChallenges() {
-		look.Header.Way = action.Challenges
+		look.Header.Way, look.Header.Title = action.Challenges, "Challenges"
+	} else if m.Course.View == course.ViewEnding {
+		look.Header.Title = "That was Raft."
 	}
 	return look
 }
@@ -85,7 +88,7 @@ func drawCourseHead(b *ui.Builder, m *app.Model, page string, path course.Path) 
 		if path.Started {
 			label = say.Fill("Continue: {title}", path.Next.Title)
 		}
-		button := addLessonButton(b, head, "course.next", path.Next, "course-next", "class", "primary")
+		button := addLessonLink(b, head, "course.next", path.Next, "course-next", "class", "primary")
 		b.Text(button, button+".label", "span", label)
 		b.LineIcon(button, ui.IconArrow)
 	}
@@ -125,9 +128,10 @@ func describePath(p course.Path) say.Text {
 	return say.Sentences(text, say.Count(p.MinutesLeft, "You have done {count}, with about {n} minute to go.", "You have done {count}, with about {n} minutes to go.", p.Done))
 }
 
-// addLessonButton adds an empty button that opens a lesson.
-func addLessonButton(b *ui.Builder, parent, key string, l course.Item, testID string, pairs ...string) string {
-	return b.Add(parent, key, "button", append(pairs, "type", "button", "data-act", string(action.OpenLesson), "data-arg", l.Name, "data-testid", testID)...)
+// addLessonLink adds an empty link that opens a lesson.
+func addLessonLink(b *ui.Builder, parent, key string, l course.Item, testID string, pairs ...string) string {
+	pairs = append(pairs, "href", "#"+strings.TrimSuffix(course.Link(l.Name, ""), "."))
+	return b.Add(parent, key, "a", append(pairs, "data-act", string(action.OpenLesson), "data-arg", l.Name, "data-testid", testID)...)
 }
 
 // drawPath draws the lessons of the one-hour path as stops on a line.
@@ -135,7 +139,7 @@ func drawPath(b *ui.Builder, page string, path course.Path) {
 	list := b.Add(page, "course.path", "ul", "class", "course-path", "aria-label", "The one-hour path")
 	for i, l := range path.Lessons {
 		stop := b.Add(list, "course.path."+l.Name, "li", "class", ui.When(l.Done, "done"))
-		button := addLessonButton(b, stop, stop+".button", l, "path."+l.Name, "aria-current", ui.When(l.Name == path.Next.Name, "step"))
+		button := addLessonLink(b, stop, stop+".button", l, "path."+l.Name, "aria-current", ui.When(l.Name == path.Next.Name, "step"))
 		drawLessonMark(b, button, l, strconv.Itoa(i+1))
 		b.Text(button, stop+".title", "span", l.Title)
 		if l.Started() {
@@ -230,7 +234,7 @@ func drawChapter(b *ui.Builder, parent string, number int, c course.Chapter) {
 // drawLessonItem draws a lesson in a list, with its goal, its minutes and the reader's progress.
 func drawLessonItem(b *ui.Builder, list string, l course.Item) {
 	key := b.Add(list, list+"."+l.Name, "li")
-	button := addLessonButton(b, key, key+".button", l, "lesson."+l.Name)
+	button := addLessonLink(b, key, key+".button", l, "lesson."+l.Name)
 	drawLessonMark(b, button, l, "")
 	b.Text(button, key+".title", "span", l.Title, "class", "name")
 	if l.Goal != "" {

@@ -45,7 +45,7 @@ func drawIntro(b *ui.Builder, m *app.Model) {
 		const body = "lesson.said"
 		if l.Step > 0 { // The run's history goes back further than its first text.
 			isPast := turn == intro.TurnWatch && l.Step > 1 // The picture has moved on.
-			b.Add(flow, body, "div", "class", "said"+ui.When(turn == intro.TurnLeave, " verdict")+ui.When(isPast, " past"), "aria-live", "polite")
+			b.Add(flow, body, "div", "class", "said"+ui.When(turn == intro.TurnLeave, " verdict")+ui.When(isPast, " past"), "data-speak", "parts")
 		}
 		for i, text := range l.Paragraphs {
 			b.Text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "data-testid", "lesson-say")

@@ -19,7 +19,7 @@ func TestTheHomePageDrawsItsMajorities(t *testing.T) {
 	t.Parallel()
 	m, err := app.New(app.DefaultCluster())
 	require.NoError(t, err)
-	require.NoError(t, m.Update(app.Start{Window: browser.Window{Clock: func() int64 { return 0 }}, Visit: navigation.Visit{First: true}}))
+	require.NoError(t, m.Update(app.Start{Window: browser.Window{Clock: func() int64 { return 0 }}, Visit: navigation.Visit{Home: true}}))
 	m.Appearance.ReducedMotion = true
 	bands := func() []string {
 		s := scene.Draw(m)

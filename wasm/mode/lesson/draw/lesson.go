@@ -123,7 +123,7 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 		b.Text(flow, "lesson.previous."+strconv.Itoa(i), "p", text, "class", "previous", "data-testid", "lesson-previous")
 	}
 	isPast := m.Lessons.IsUnderWay() && try == nil && !hasReachedStop
-	body := b.Add(flow, "lesson.said", "div", "class", "said"+ui.When(isPast, " past"), "aria-live", "polite",
+	body := b.Add(flow, "lesson.said", "div", "class", "said"+ui.When(isPast, " past"), "data-speak", "parts",
 		"data-in-view", ui.When(!showsAsked, fmt.Sprint(m.Lessons.Player().Lesson, l.Step, try != nil)))
 	hasMovedOn := l.Question != "" && l.Answered // from the previous question to this one
 	missedQuestion := m.Lessons.IsAtLinkedStep() && !m.Appearance.Presenting && !m.Window.Embedded

@@ -17,7 +17,7 @@ func drawTask(b *ui.Builder, parent string, t player.Task) {
 	}
 	key := parent + ".goals"
 	row := b.Add(parent, key, "div", "class", "aims", "data-testid", "lesson-goals")
-	list := b.Add(row, key+".list", "ul", "aria-label", "Goals", "aria-live", "polite")
+	list := b.Add(row, key+".list", "ul", "aria-label", "Goals")
 	for i, g := range t.Goals {
 		class, mark, state := "open", "", say.Text("Not yet:")
 		switch {
@@ -32,13 +32,13 @@ func drawTask(b *ui.Builder, parent string, t player.Task) {
 		b.Text(item, item+".mark", "span", mark, "class", "tick", "role", "img", "aria-label", state)
 		b.Text(item, item+".text", "span", g.Text)
 	}
-	b.Text(row, key+".done", "strong", ui.When(t.Done(), "Done!"), "role", "status", "data-testid", "lesson-done")
+	b.Text(row, key+".done", "strong", ui.When(t.Done(), "Done!"), "data-testid", "lesson-done")
 	if !t.Done() && (t.HintsLeft > 0 || t.Hint != "") {
 		label := say.Text(ui.Either(t.Hint == "", "Hint", ui.Either(t.HintsLeft > 0, "Next hint", "Hide the hint")))
 		b.Text(row, key+".hint", "button", label, "type", "button", "data-act", string(action.LessonHint), "data-testid", "lesson-hint")
 	}
 	if note := taskNote(t); note != "" {
-		b.Text(parent, key+".note", "p", note, "class", "task-note", "role", "status", "data-testid", "lesson-task-note")
+		b.Text(parent, key+".note", "p", note, "class", "task-note", "data-testid", "lesson-task-note")
 	}
 }
 

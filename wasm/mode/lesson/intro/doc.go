@@ -1,4 +1,4 @@
-// Package intro is the home page, which a first visit starts with. It is a lesson of four steps that starts by itself: a write
+// Package intro is the home page, which the plain address and the logo open. It is a lesson of four steps that starts by itself: a write
 // reaches a majority, the visitor crashes the leader, a node without the write is refused, and the write survives.
 // Afterwards the visitor can keep the run in free play.
 //

@@ -5,7 +5,6 @@ import (
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/settings"
 	"glassraft/wasm/mode/lesson"
 	"glassraft/wasm/mode/lesson/player"
 	"glassraft/wasm/picture/panels"
@@ -22,22 +21,21 @@ type Model struct {
 	stage      *stage.Model
 	timeline   *timeline.Model
 	dialogs    *dialog.Model
-	settings   *settings.Model
 	appearance *appearance.Model
 }
 
 // New returns a Model that works with the given parts of the page.
 func New(
 	lessons *lesson.Model, session *session.Model, panels *panels.Model, stage *stage.Model, timeline *timeline.Model,
-	dialogs *dialog.Model, settings *settings.Model, appearance *appearance.Model,
+	dialogs *dialog.Model, appearance *appearance.Model,
 ) Model {
 	return Model{
-		lessons: lessons, session: session, panels: panels, stage: stage, timeline: timeline, dialogs: dialogs, settings: settings,
+		lessons: lessons, session: session, panels: panels, stage: stage, timeline: timeline, dialogs: dialogs,
 		appearance: appearance,
 	}
 }
 
-// Link is the fragment with which the browser's Back returns to the introduction.
+// Link is the fragment that opens the introduction, which is the home page.
 const Link = "home"
 
 // Turn says what the introduction is waiting for.

@@ -1,8 +1,6 @@
 package intro
 
 import (
-	"slices"
-
 	"glassraft/core"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
@@ -56,14 +54,8 @@ func (i *Mode) Key(key string) (action.Invocation, bool) {
 	return act, handled || key != "o"
 }
 
-// exits are the actions with which the visitor goes on to the rest of the page.
-var exits = []action.ID{action.LeaveIntro, action.OpenFirstLesson, action.ListLessons, action.Challenges, action.GoToFreePlay}
-
 // Intercept treats choosing the leader as the visitor's move. Nothing can be selected, because no panel would show it.
 func (i *Mode) Intercept(a *action.Action, arg string) (bool, error) {
-	if slices.Contains(exits, a.ID) {
-		i.intro.settings.MarkDirty() // Stored settings mark the visitor as returning, so the introduction won't start again.
-	}
 	if !lesson.IsSelection(a.ID) {
 		return i.Mode.Intercept(a, arg)
 	}

@@ -40,7 +40,8 @@ func Stops(b *ui.Builder, m *app.Model) {
 	if isLabelSaid && cause == "" && len(stops) == 1 {
 		return
 	}
-	b.AddGroup("stops.list", [6]any{&stops[0], len(stops), current, cause, isLabelSaid, b.Look.Branch}, func() {
+	isSpoken := m.Lessons.IsUnderWay() && !isSaidInLargeType && !isLabelSaid
+	b.AddGroup("stops.list", [7]any{&stops[0], len(stops), current, cause, isLabelSaid, b.Look.Branch, isSpoken}, func() {
 		list := b.Add(ui.RootStops, "stops.list", "ol", "data-branch", b.Look.Branch)
 		rooms, causeRoom := labelRooms(stops, current, cause, b.Look.Branch != "")
 		for i, stop := range stops {
@@ -54,7 +55,7 @@ func Stops(b *ui.Builder, m *app.Model) {
 				"aria-label", name, "title", name, "aria-current", ui.When(i == current, "step"),
 				"data-act", string(action.GoToStop), "data-arg", index, "data-testid", "stop")
 			words := b.Add(button, button+".words", "span")
-			b.Text(words, button+".label", "span", ui.Spaced(stop.Label))
+			b.Text(words, button+".label", "span", ui.Spaced(stop.Label), "data-speak", ui.When(isSpoken && i == current, "headline"))
 			if i == current && cause != "" {
 				line := b.Add(words, button+".cause", "small", "data-room", strconv.Itoa(causeRoom))
 				b.Text(line, line+".text", "span", cause)

@@ -102,7 +102,8 @@ func Story(b *ui.Builder, m *app.Model) {
 		key := "story." + strconv.Itoa(row.number)
 		b.AddGroup(key, row, func() {
 			b.Add(ui.RootStory, key, "div", "class", row.class(), "role", "option", "id", "story-"+strconv.Itoa(row.number),
-				"aria-selected", strconv.FormatBool(row.selected), "data-in-view", ui.When(row.frame.Height > 0, fmt.Sprint(event, row.frame)),
+				"aria-current", strconv.FormatBool(row.selected), // A new selection would pull Orca into the list.
+				"data-in-view", ui.When(row.frame.Height > 0, fmt.Sprint(event, row.frame)),
 				"data-act", string(action.GoToStoryItem), "data-arg", strconv.Itoa(event), "data-testid", "story-item",
 				"data-items", timeline.Items{First: row.number, Last: row.number}.String())
 			row.drawCells(b, key)

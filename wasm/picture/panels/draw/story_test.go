@@ -49,7 +49,7 @@ func TestALongStoryIsDrawnInWindows(t *testing.T) {
 				seen[row.Key] = true
 				require.Equal(t, int(scenetest.Number(t, scenetest.Attr(row, "data-arg"))) > m.Session.Frame.Event, strings.Contains(scenetest.Attr(row, "class"), "later"))
 				if scenetest.Attr(row, "data-in-view") != "" {
-					inView += scenetest.Attr(row, "id") + " " + scenetest.Attr(row, "aria-selected")
+					inView += scenetest.Attr(row, "id") + " " + scenetest.Attr(row, "aria-current")
 				}
 			}
 			list, _ := scenetest.Find(s, ui.RootStory)

@@ -61,15 +61,17 @@ func drawStepSwitch(b *ui.Builder, byEvents bool) {
 // Clock draws the simulated time, or the mode's own.
 func Clock(b *ui.Builder, m *app.Model) {
 	type stamp struct {
-		at, unit string
-		fast     bool
+		at, unit        string
+		fast, isRunning bool
 	}
-	s := stamp{ui.Coord(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding()}
+	s := stamp{ui.Coord(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding(), m.Session.IsRunning()}
 	if own := b.Look.Timeline.Clock; own != nil {
 		s.at, s.unit = own(), ""
 	}
 	b.AddGroup("clock.time", s, func() {
-		b.Add(ui.RootClock, "clock.time", "span", "class", "time"+ui.When(s.fast, " hastens"), "title", ui.When(s.fast, "Only heartbeats are happening, so we're playing at six times the speed"))
+		b.Add(ui.RootClock, "clock.time", "span", "class", "time"+ui.When(s.fast, " hastens"),
+			"aria-hidden", ui.When(s.isRunning, "true"), // So many changes would make Orca drop announcements.
+			"title", ui.When(s.fast, "Only heartbeats are happening, so we're playing at six times the speed"))
 		b.Text("clock.time", "clock.ms", "b", s.at, "data-testid", "time")
 		b.Text("clock.time", "clock.unit", "span", s.unit)
 		b.Text("clock.time", "clock.hastens", "span", " ×6", "class", "haste", "aria-hidden", ui.When(!s.fast, "true"))
@@ -80,7 +82,8 @@ func Clock(b *ui.Builder, m *app.Model) {
 func EventCounter(b *ui.Builder, m *app.Model) {
 	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
 	class := ui.When(m.Cards.Subject() != nil, "aside")
-	b.AddGroup("clock.event", [2]any{place, class}, func() {
-		b.Text(ui.RootClock, "clock.event", "span", say.Fill("event {event} of {total}", place[0], place[1]), "class", class, "data-testid", "event")
+	b.AddGroup("clock.event", [3]any{place, class, m.Session.IsRunning()}, func() {
+		b.Text(ui.RootClock, "clock.event", "span", say.Fill("event {event} of {total}", place[0], place[1]), "class", class, "data-testid", "event",
+			"aria-hidden", ui.When(m.Session.IsRunning(), "true"))
 	})
 }

@@ -1,0 +1,94 @@
+// focus.js moves the keyboard's focus, and makes sure that a patch never drops it.
+
+/** Reports whether the reader is in this page. A frame must not take the focus from the page around it. */
+export const hasReader = () => top === self || document.hasFocus();
+
+/** @param {Element} element */
+export const isShown = (element) => element.getClientRects().length > 0;
+
+/** @type {Element | null} */
+let moved = null; // the element to which the current patch has moved the focus
+/** @type {Element[]} */
+let regions = []; // around the keyboard's focus before the patch, innermost first
+let suggestionHadFocus = false;
+
+/** Scrolls the window to the element that has the keyboard's focus. */
+const revealFocus = () => {
+  const element = document.activeElement;
+  if (element?.matches(":focus-visible:not([data-caret])")) { // The browser follows a caret.
+    const box = element.getBoundingClientRect();
+    if (box.top < 0 || box.bottom > innerHeight) {
+      element.scrollIntoView({ block: "nearest" });
+    }
+  }
+};
+
+/** @param {Element | null} element */
+export const moveFocus = (element) => {
+  if (element !== null && hasReader()) {
+    /** @type {HTMLElement} */ (element).focus({ preventScroll: true });
+    moved = element;
+  }
+};
+
+/**
+ * Gives the focus to a heading or a region, from which the keyboard and a screen reader can go on.
+ * @param {Element | undefined} element
+ */
+const parkFocus = (element) => {
+  if (element === undefined || !hasReader()) {
+    return;
+  }
+  const added = ["data-parked", "tabindex"].filter((name) => !element.hasAttribute(name));
+  added.forEach((name) => element.setAttribute(name, "-1"));
+  element.addEventListener("blur", () => added.forEach((name) => element.removeAttribute(name)), { once: true });
+  /** @type {HTMLElement} */ (element).focus({ preventScroll: true });
+};
+
+/** Gives the focus to the page's heading, unless it is in a dialog, or the patch has put it into a field. */
+export const focusHeading = () => {
+  const isTyping = moved?.matches("input, textarea") ?? false;
+  if (!isTyping && document.querySelector("dialog[open]") === null) {
+    parkFocus([...document.querySelectorAll("main h2"), ...document.querySelectorAll("main")].find(isShown));
+    revealFocus();
+    moved = null;
+    suggestionHadFocus = false;
+  }
+};
+
+/** @param {HTMLDialogElement} dialog */
+export const showModal = (dialog) => {
+  dialog.inert = !hasReader(); // Otherwise it takes the focus.
+  dialog.showModal();
+  dialog.inert = false;
+};
+
+/** Notes where the focus is before a patch. */
+export const rememberFocus = () => {
+  const focused = document.activeElement?.matches(":focus-visible") ? document.activeElement : null;
+  suggestionHadFocus ||= focused?.matches(".suggestions *") ?? false;
+  moved = null;
+  regions = [];
+  for (let around = focused?.parentElement; around; around = around.parentElement) {
+    if (around.matches("div[role=group], section, nav, header, main")) {
+      regions.push(around);
+    } else if (around.matches("dialog")) {
+      regions.push(...document.querySelectorAll("main"));
+    }
+  }
+};
+
+/** Restores the focus if the patch has removed its element, and scrolls a newly focused element into view. */
+export const keepFocus = () => {
+  if (document.activeElement?.matches("body, dialog:not([open]) *")) {
+    parkFocus(regions.find(isShown));
+  }
+  // The suggestions are gone while a move plays. If one had the focus, the next gets it, unless the user has moved on.
+  suggestionHadFocus &&= document.activeElement?.matches("[data-parked]") ?? false;
+  if (suggestionHadFocus) {
+    moveFocus(document.querySelector(".suggestions button"));
+  }
+  if (moved !== null) {
+    revealFocus(); // Read on may have taken it over.
+  }
+};
