@@ -108,7 +108,7 @@ func TestPageStartsWithTwoScripts(t *testing.T) {
 }
 
 // reference matches an attribute that refers to another file.
-var reference = regexp.MustCompile(`\b(?:src|href|data-preload|data-manifest|data-module|data-worker|data-traced|data-traced-style)="([^"]*)"`)
+var reference = regexp.MustCompile(`\b(?:src|href|data-preload|data-manifest|data-module|data-worker|data-traced|data-traced-style)="([^"#][^"]*|)"`)
 
 // hashedName matches a name with a hash.
 var hashedName = regexp.MustCompile(`^[a-z_]+\.([0-9a-f]{12})\.(css|js|json|png|svg|wasm)$`)
