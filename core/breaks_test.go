@@ -66,7 +66,7 @@ func TestBreaksThatCannotActAreRefused(t *testing.T) {
 		{core.BreakAcknowledgedBeforeWrite, "bad configuration: break=acknowledged-before-write without async-storage-writes (it would never act)", async},
 		{core.BreakResponsesOutOfOrder, "bad configuration: break=responses-out-of-order without async-storage-writes (it would never act)", async},
 		{core.BreakAppliedUnset, "bad configuration: break=applied-unset without durable-machine (it would never act)", durable},
-		{core.Break(15), "bad configuration: breaks 0x8000 (legal: 0 to 0xfff)", nil},
+		{core.Break(15), "bad configuration: breaks 0x8000 (legal: 0 to 0x1fff)", nil},
 	} {
 		config := core.Defaults()
 		config.Options.Breaks = core.BreaksOf(row.b)

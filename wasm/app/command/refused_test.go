@@ -120,7 +120,7 @@ func TestActionsDoWhatTheyPrint(t *testing.T) {
 				require.Equal(t, before, m.Session.Script(), a.ID)
 				continue
 			}
-			if a.ID == "split-vote" { // It leaves its events for the reader to step through.
+			if a.ID == "split-vote" && lines != "" { // It leaves its events for the reader to step through.
 				require.NoError(t, m.Seek(m.Session.Total()))
 			}
 			if a.ID == "mend" {
