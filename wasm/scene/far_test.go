@@ -19,7 +19,7 @@ func TestEveryViewSaysThatANodeIsFar(t *testing.T) {
 	before := m.Session.Frame
 	require.NoError(t, m.Do("distance 2 far"))
 	require.Contains(t, view.Diff(before, m.Session.Frame), view.Change{Node: 2, What: "far", Before: "no", After: "yes"})
-	require.Equal(t, "far", scenetest.WordsIn(scene.Draw(m), "tag.S2"))
+	require.Equal(t, "far: +40 ms", scenetest.WordsIn(scene.Draw(m), "tag.S2"))
 	pagetest.Act(t, m, action.ShowTab, panels.TabInspector)
 	pagetest.Act(t, m, action.SelectNode, "2")
 	require.Equal(t, "far | yes", scenetest.Words(m, "node.far"))

@@ -135,7 +135,7 @@ func TestThePathPointsAtWhatItsTextsSay(t *testing.T) {
 		{lesson: "log-repair", step: 3},
 		{lesson: "log-repair", step: 11, cells: 2, pills: "after index 1"},
 		{lesson: "log-repair", step: 14, cells: 1},
-		{lesson: "log-repair", step: 17},
+		{lesson: "log-repair", step: 16},
 		{lesson: "who-may-lead", step: 11, check: "Last term as high", cells: 2},
 		{lesson: "who-may-lead", step: 12},
 		{lesson: "figure-8-overwritten", step: 15, check: "From its own term", cells: 3},

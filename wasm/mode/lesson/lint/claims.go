@@ -62,13 +62,16 @@ func removeWrites(text string, commands, earlier []script.Action) string {
 
 // anyCommandMentions reports whether one of the commands contains a word. In a condition, only the comparisons that
 // must hold count. Conditions call a node S1 or every; other commands call it 1. A log literal counts as mentioning each of its
-// indexes: [1 1 2] mentions 1, 2 and 3.
+// indexes: [1 1 2] mentions 1, 2 and 3. A command that moves a node far away mentions the delay that this adds.
 func anyCommandMentions(word string, commands []script.Action) bool {
 	number := strings.TrimPrefix(word, "S")
 	has := func(text, word string) bool {
 		return regexp.MustCompile(`(?:^|\W)` + regexp.QuoteMeta(word) + `(?:ms)?(?:\W|$)`).MatchString(text)
 	}
 	return slices.ContainsFunc(commands, func(a script.Action) bool {
+		if movesFarAway(a) && word == strconv.Itoa(int(core.FarDelay/core.Millisecond)) {
+			return true
+		}
 		condition := requiredCondition(a)
 		if !condition.Stated() {
 			return !addsNodes(a) && has(a.String(), number) // add-nodes 3 says nothing about S3.
@@ -81,6 +84,12 @@ func anyCommandMentions(word string, commands []script.Action) bool {
 			return has(r.Comparison, word) || isOneOfAllNodes || isIndexOfLog
 		})
 	})
+}
+
+func movesFarAway(a script.Action) bool {
+	do, _ := a.(script.Do)
+	distance, _ := do.Event.(core.SetDistance)
+	return distance.Far
 }
 
 func addsNodes(a script.Action) bool {

@@ -20,6 +20,8 @@ func TestNamesAndNumbersAreChecked(t *testing.T) {
 		"a term":              {"S1 is in term 2, not 3.", "expect S1.term = 2", `"3"`},
 		"a part of a number":  {"S1 is in term 2.", "expect S1.term = 12", `"2"`},
 		"a time":              {"100 ms later, not 200, all is well.", "run for 100ms\nexpect safe", `"200"`},
+		"a distance":          {"S1 is 40 ms further away, not 50.", "distance 1 far", `"50"`},
+		"no distance":         {"S1 is 40 ms further away.", "distance 1 near", `"40"`},
 		"an index of a log":   {"S1 has index 3, not 4.", "expect S1.log = [1 1 1]", `"4"`},
 		"a value":             {"x is 5, not 6.", "expect S1.value(x) = 5", `"6"`},
 		"a property":          {"That breaks Election Safety, and not Log Matching.", "expect violated(Election Safety) = 1", `"Log Matching"`},

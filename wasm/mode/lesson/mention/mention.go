@@ -23,6 +23,7 @@ type Found struct {
 	Nodes    []core.NodeID
 	Entries  []Entry
 	Messages []core.MsgID
+	Asked    []core.MsgID // the messages that a Question names, which get no mark
 }
 
 // Entry is an index in the log of one node, or in all logs if Node is 0.
@@ -35,7 +36,9 @@ type Entry struct {
 func Find(text string, kind Kind, f *view.Frame) Found {
 	w := split(text)
 	found := Found{Nodes: w.nodes(f), Entries: w.entries(kind, f)}
-	if kind != Question {
+	if kind == Question {
+		found.Asked = w.messages(kind, f)
+	} else {
 		found.Messages = w.messages(kind, f)
 	}
 	return found

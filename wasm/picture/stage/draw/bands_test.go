@@ -186,3 +186,8 @@ func TestACountedCopyIsGoneFromAShorterLog(t *testing.T) {
 	const lines = "partition 1,2\npropose 1 set x 1\npropose 1 set x 2\nstabilize\nheal\npartition 1\ncampaign 3\nstabilize\n"
 	require.Contains(t, strings.Join(bandSentences(scene.Draw(pageAfter(t, ledBy1(5)+lines))), " "), "but overwritten at S2")
 }
+
+func TestACountSaysWhyAMajorityDoesNotCommit(t *testing.T) {
+	t.Parallel()
+	require.Contains(t, scenetest.Words(scenetest.LessonAt(t, "figure-8-overwritten.7", ringSize), "band"), "but from an earlier term")
+}

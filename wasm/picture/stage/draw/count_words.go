@@ -55,10 +55,12 @@ func warningOf(b *band, f *view.Frame) say.Text {
 	switch {
 	case losers != nil:
 		return say.Fill("but overwritten at {nodes}", english.List(losers))
-	case b.IsMajority() && d.Outcome != view.Passed:
-		return "not committed"
+	case !b.IsMajority() || d.Outcome == view.Passed:
+		return ""
+	case d.Decider().Kind == view.CheckOwnTerm:
+		return "but from an earlier term" // Translators: why an entry isn't committed although a majority has it.
 	}
-	return ""
+	return "not committed"
 }
 
 // countTitle says what a node counts.

@@ -89,12 +89,12 @@ func drawArrows(b *Canvas, m *app.Model) {
 		var drawn [stage.ManyNodes][stage.ManyNodes]bool
 		for _, fl := range slices.Backward(b.flights) {
 			v := fl.message
-			isFaint := isHeartbeat(v) || fl.isAside && !v.Snapshot
-			if l.HasRows() { // Each message has a place of its own, and only its arrow tells who sent it.
-				isFaint = isFaint && fl.rank == rankDot
-			} else if drawn[v.From][v.To] {
+			hasArrow := drawn[v.From][v.To] && !l.HasRows() // In rows, each message has a place and an arrow of its own.
+			if hasArrow || fl.isMuted {
 				continue
 			}
+			isMinor := isHeartbeat(v) || fl.isAside && !v.Snapshot
+			isFaint := isMinor && fl.rank == rankDot
 			drawn[v.From][v.To] = true
 			class := "wire " + ui.TermClass(v.Term) + ui.When(isFaint, " faint")
 			start, along, length := l.Lane(v.From, v.To, 0)

@@ -106,7 +106,7 @@ func TestAnAppendRequestNamesTheEntryBeforeIfTheTextDoes(t *testing.T) {
 	}
 }
 
-func TestInRowsAResponseKeepsAwayFromItsReceiver(t *testing.T) {
+func TestInRowsAResponseStandsBesideItsSender(t *testing.T) {
 	t.Parallel()
 	const lines = "propose 1 set x 5\nprocess-ready 1\ndeliver-msgs 2 drop=(3)\nprocess-ready 2\n" +
 		"say S2 acknowledges the entry, and will apply it to its state machine.\ncard none\n"
@@ -115,9 +115,9 @@ func TestInRowsAResponseKeepsAwayFromItsReceiver(t *testing.T) {
 	s, plan := scenetest.Elements(scene.Draw(m)), m.Stage.Plan()
 	require.True(t, plan.HasRows())
 	key := "msg." + m.Session.Frame.Messages[0].Name
-	x, _ := scenetest.Place(t, s[key])
-	right := x + scenetest.Number(t, scenetest.Attr(s[key+".pill"], "width"))/2
-	require.Greater(t, plan.Nodes[0].X-plan.Radius-right, 25.0)
+	_, y := scenetest.Place(t, s[key])
+	require.Equal(t, "pill", scenetest.Attr(s[key], "data-form"))
+	require.InDelta(t, plan.Nodes[1].Y, y, 1)
 }
 
 func TestASelectedMessageShowsItsWords(t *testing.T) {

@@ -110,7 +110,7 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 		s.condition = condition{}
 	}
 	conditions := l.conditionsOf(n)
-	tag, _ := l.tagWords(n.ID, true)
+	tag, _ := l.tagWords(n.ID, true, true)
 	s.unseen = ui.Commas(describeUnseen(n, conditions), ui.VoteText(n), tag)
 	s.class = "node " + role + " " + ui.TermClass(n.Term) +
 		ui.When(s.detail >= detailNoRole, " small") +

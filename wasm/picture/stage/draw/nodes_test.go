@@ -119,3 +119,9 @@ func TestWordsOfNodesInRowsHaveElevenPixels(t *testing.T) {
 		}
 	}
 }
+
+func TestAFarNodesTagGivesTheDelayWhereThereIsRoom(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, "far: +40 ms", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "write-latency.2", ringSize)), "tag.S5"))
+	require.Equal(t, "far", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "write-latency.2", phoneSize)), "tag.S5"))
+}

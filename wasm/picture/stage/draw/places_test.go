@@ -108,7 +108,8 @@ func watch(t *testing.T, m *app.Model, control action.ID) {
 	m.Appearance.ReducedMotion = false
 	var painter scene.Painter
 	reached := map[string]float64{}
-	for m.Session.Situation() == nil && !m.Lessons.Position().Ended {
+	for turns := 0; m.Session.Situation() == nil && !m.Lessons.Position().Ended; turns++ {
+		require.Less(t, turns, 10_000, "the run never comes to rest")
 		if m.Moving() {
 			pagetest.Animate(t, m, 50)
 		} else {

@@ -12,13 +12,10 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// In rows, messages don't travel. They wait to the left of their receiver, and a line through the margin leads from their sender.
+// In rows, messages don't travel. They wait to the left of a node, on an arrow that leads through the margin.
 
 // rowMargin is the room at the left edge for the lines, in CSS pixels.
 const rowMargin = 14
-
-// responseGap is the distance from its receiver for which a response takes shorter words.
-const responseGap = 28
 
 // dotRoom is the distance that the centre of a dot or a cross keeps from words.
 const dotRoom = 6
@@ -29,19 +26,21 @@ func (l *Layout) marginWidth() float64 { return l.leftEdge(l.Order[0]) - 10 }
 // hasNarrowMargin reports whether the rows have no room for both the messages that travel and those that have caused them.
 func (l *Layout) hasNarrowMargin() bool { return l.HasRows() && l.marginWidth() < 125 }
 
-// RowPlace returns the place of one of count messages that wait for a node. If they don't all fit as pills, they are dots.
-func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.Pixel, fits bool) {
-	node := l.NodePosition(to)
-	right := l.leftEdge(to) - 7
-	if l.IsWalledIn(to) {
+// RowPlace returns the place of one of count messages that wait beside a node. If they don't all fit as pills, they are dots.
+func (l *Layout) RowPlace(row core.NodeID, p Pill, number, count int) (at stage.Pixel, fits bool) {
+	node := l.NodePosition(row)
+	right := l.leftEdge(row) - 7
+	if l.IsWalledIn(row) {
 		right = min(right, node.X-l.Radius-7-stage.SideWallGap)
 	}
-	if i := slices.IndexFunc(l.tags, func(t nodeTag) bool { return t.node == to }); i >= 0 {
+	besideNode := right
+	if i := slices.IndexFunc(l.tags, func(t nodeTag) bool { return t.node == row }); i >= 0 {
 		right = min(right, ui.TagBox(l.tags[i].words, l.tags[i].at, l.tags[i].size).Left-2)
 	}
-	if float64(count)*(p.Height+1) <= l.Pitch && p.Width <= right {
-		at = stage.Pixel{X: right - p.Width/2, Y: node.Y + (float64(number)-float64(count-1)/2)*l.Pitch/float64(count)}
-		if l.isUncovered(stage.BoxAround(at, p.Width, p.Height)) {
+	for _, end := range []float64{right, besideNode} { // A pill may also pass above or below the tag.
+		hasRoom := float64(count)*(p.Height+1) <= l.Pitch && p.Width <= end
+		at = stage.Pixel{X: end - p.Width/2, Y: node.Y + (float64(number)-float64(count-1)/2)*l.Pitch/float64(count)}
+		if hasRoom && l.isUncovered(stage.BoxAround(at, p.Width, p.Height)) {
 			return at, true
 		}
 	}
@@ -51,11 +50,20 @@ func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.P
 	return stage.Pixel{X: x, Y: node.Y + (float64(number%lines)-float64(lines-1)/2)*dotPitch}, false
 }
 
-// awayFromReceiver moves a pill to the left margin if that is free, so that it doesn't seem to have arrived.
-func (l *Layout) awayFromReceiver(p Pill, at stage.Pixel) stage.Pixel {
-	away := stage.Pixel{X: min(rowMargin+p.Width/2, at.X), Y: at.Y}
-	if l.isUncovered(stage.BoxAround(away, p.Width, p.Height)) {
-		return away
+// rowOf returns the node beside which a message stands, before and after it arrives. That is the one that is asked or that answers,
+// because the other may talk to many.
+func rowOf(v *view.Message) core.NodeID {
+	if v.Response {
+		return v.From
+	}
+	return v.To
+}
+
+// inMidMargin moves a pill to the middle of the margin if that is free. Its label will stand there when it has arrived.
+func (l *Layout) inMidMargin(row core.NodeID, p Pill, at stage.Pixel) stage.Pixel {
+	middle := stage.Pixel{X: min(l.leftEdge(row)/2, at.X), Y: at.Y}
+	if l.isUncovered(stage.BoxAround(middle, p.Width, p.Height)) {
+		return middle
 	}
 	return at
 }
@@ -100,7 +108,7 @@ func moveDotsAside(b *Canvas, arrows []arrow) {
 	words = slices.Concat(l.taken, words)
 	for i := range b.flights {
 		fl := &b.flights[i]
-		at, middle := fl.way.To, l.NodePosition(fl.message.To).Y
+		at, middle := fl.way.To, l.NodePosition(rowOf(fl.message)).Y
 		cover := slices.IndexFunc(words, func(box stage.Box) bool {
 			box.Right += 2 * dotRoom // for the head of a label's arrow
 			return box.Distance(at) < dotRoom/2
@@ -132,12 +140,16 @@ func leftOfBoxes(at stage.Pixel, boxes []stage.Box) stage.Pixel {
 // isUncovered reports whether a box keeps clear of the tags and the captions of bands.
 func (l *Layout) isUncovered(box stage.Box) bool { return !slices.ContainsFunc(l.taken, box.Overlaps) }
 
-// RowArrow returns the path from a message's sender to its receiver, through its place.
+// RowArrow returns the path from a message's sender to its receiver, through a place beside the receiver.
 func (l *Layout) RowArrow(v *view.Message, at stage.Pixel) string {
-	from := l.NodePosition(v.From)
+	return l.marginArrow(v, l.NodePosition(v.From).Y, at.Y)
+}
+
+// marginArrow returns an arrow that leaves a message's sender at one height, and reaches its receiver at another.
+func (l *Layout) marginArrow(v *view.Message, fromY, toY float64) string {
 	x := l.marginLane(v.From)
-	tip := stage.Pixel{X: l.leftEdge(v.To) - 1, Y: at.Y}
-	line := ui.PathThrough(stage.Pixel{X: l.leftEdge(v.From) - 2, Y: from.Y}, stage.Pixel{X: x, Y: from.Y}, stage.Pixel{X: x, Y: at.Y}, tip)
+	tip := stage.Pixel{X: l.leftEdge(v.To) - 1, Y: toY}
+	line := ui.PathThrough(stage.Pixel{X: l.leftEdge(v.From) - 2, Y: fromY}, stage.Pixel{X: x, Y: fromY}, stage.Pixel{X: x, Y: toY}, tip)
 	return line + ui.PathThrough(tip.Plus(stage.Pixel{X: -4, Y: -4}, 1), tip, tip.Plus(stage.Pixel{X: -4, Y: 4}, 1))
 }
 
@@ -150,6 +162,9 @@ func (l *Layout) marginLane(from core.NodeID) float64 {
 func (l *Layout) rowPath(fl *flight) string {
 	from, at := fl.message.From, fl.way.To
 	if !l.waitsAtWall(fl) {
+		if fl.message.Response {
+			return l.marginArrow(fl.message, at.Y, l.NodePosition(fl.message.To).Y)
+		}
 		return l.RowArrow(fl.message, at)
 	}
 	tail, x := stage.Pixel{X: l.leftEdge(from) - 2, Y: l.NodePosition(from).Y}, l.marginLane(from)
@@ -179,7 +194,7 @@ func drawRowLinks(b *Canvas, m *app.Model) {
 // planRowFlights places the messages. Those that deserve a pill come first, and the dots share what room is left.
 func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 	l := &b.Layout
-	var counts, placed [2][core.NodesMax + 1]int // of pills and of dots, by receiver
+	var counts, placed [2][core.NodesMax + 1]int // of pills and of dots, by row
 	kindOf := func(fl *flight) int {
 		if fl.rank == rankDot {
 			return 1
@@ -190,37 +205,32 @@ func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 		fl := &flights[i]
 		fl.rank = rankOf(b, m, fl, true)
 		if !l.waitsAtWall(fl) && !fl.isMarked {
-			counts[kindOf(fl)][fl.message.To]++
+			counts[kindOf(fl)][rowOf(fl.message)]++
 		}
 	}
 	for i := range flights {
 		fl := &flights[i]
-		kind, to := kindOf(fl), fl.message.To
+		kind, row := kindOf(fl), rowOf(fl.message)
 		if l.waitsAtWall(fl) || fl.isMarked {
-			fl.pill, fl.way = l.NewPill(l.Labels(fl.message)[0], false), l.wayOfDot(fl.message.From, to, 0)
+			fl.pill, fl.way = l.NewPill(l.Labels(fl.message)[0], false), l.wayOfDot(fl.message.From, fl.message.To, 0)
 			continue
 		}
 		var at stage.Pixel
 		var fits bool
-		pills := b.pillsOf(m, fl.message, fl.rank != rankDot)
-		for _, fl.pill = range pills {
+		for _, fl.pill = range b.pillsOf(m, fl.message, fl.rank != rankDot) {
 			size := fl.pill
-			if fl.message.Response && fl.pill != pills[len(pills)-1] {
-				fl.pill = l.wrap(fl.pill, l.marginWidth()-responseGap)
-				size.Width, size.Height = fl.pill.Width+responseGap, fl.pill.Height
-			}
 			if fl.rank == rankDot {
 				size.Width = l.Size.Width // so that it gets the place of a dot
 			}
-			if at, fits = l.RowPlace(to, size, placed[kind][to], counts[kind][to]); fits {
+			if at, fits = l.RowPlace(row, size, placed[kind][row], counts[kind][row]); fits {
 				break
 			}
 		}
-		placed[kind][to]++
+		placed[kind][row]++
 		if !fits {
 			fl.rank = rankDot
-		} else if fl.message.Response {
-			at = l.awayFromReceiver(fl.pill, at)
+		} else {
+			at = l.inMidMargin(row, fl.pill, at)
 		}
 		fl.way = stage.Segment{From: at, To: at}
 	}

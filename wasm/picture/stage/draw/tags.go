@@ -37,8 +37,8 @@ func jointMembership(f *view.Frame) (joint view.Membership) {
 }
 
 // tagWords says whether a node is in both bands or for which rival it counts, and to which halves of a joint configuration it belongs.
-// It names the rival only if withRival is true.
-func (l *Layout) tagWords(id core.NodeID, withRival bool) (words say.Text, inBoth bool) {
+// It names the rival only if withRival is true, and a far node's delay only if withDelay is.
+func (l *Layout) tagWords(id core.NodeID, withRival, withDelay bool) (words say.Text, inBoth bool) {
 	list := l.bands.values
 	hasTwoPast := len(list) == 2 && list[0].count == nil
 	inBoth = hasTwoPast && slices.Contains(list[0].Members, id) && slices.Contains(list[1].Members, id)
@@ -57,12 +57,20 @@ func (l *Layout) tagWords(id core.NodeID, withRival bool) (words say.Text, inBot
 		words = ui.Commas("in both groups", words) // Translators: a node that is in two bands, such as two majorities.
 	}
 	if l.frame.Nodes[id-1].Far {
-		words = ui.Commas("far", words) // Translators: a node in the second data centre.
+		words = ui.Commas(farWords(withDelay), words)
 	}
 	if l.PassesWalls(id) {
 		words = ui.Commas(words, "reaches all") // Translators: a node that was added after a wall, which doesn't hold for it.
 	}
 	return ui.Commas(l.clashes[id].Words, l.returns[id-1], ui.When(withRival, l.rivalWords(id)), words), inBoth
+}
+
+func farWords(withDelay bool) say.Text {
+	if withDelay {
+		// Translators: a node in the second data centre, and how much longer messages take to get there.
+		return say.Fill("far: +{delay} ms", int(core.FarDelay/core.Millisecond))
+	}
+	return "far" // Translators: a node in the second data centre.
 }
 
 // Translators: a tag on a node, which names the candidate or the leader that has counted it.
@@ -105,24 +113,37 @@ const (
 // placeTags finds room for the nodes' tags. The bands must have their shapes.
 func (l *Layout) placeTags(choice tagChoice) {
 	l.tags, l.taken = nil, l.besideBoxes()
-	size := 13 * l.wordScale()
+	const sharedMargin = 160 // holds a far node's full tag and a message's label
 	for i := range l.Nodes {
-		t := nodeTag{node: core.NodeID(i + 1), size: size, clashes: l.clashes[i+1].Words != ""}
-		t.words, t.inBoth = l.tagWords(t.node, l.tagsNameRivals())
-		switch note := l.noteOutside(t.node); {
-		case t.clashes:
-			t.words = l.clashes[t.node].Words
-		case choice == allTags:
-			t.words, t.hasNote = ui.Commas(note, t.words), note != ""
-		default:
-			t.words = ui.When(t.inBoth && choice == onlyInBoth, say.Text("in both"))
+		id := core.NodeID(i + 1)
+		hasRoomForDelay := !l.HasRows() || l.marginWidth() >= sharedMargin
+		t := l.newTag(id, choice, hasRoomForDelay)
+		if t.words == "" || l.placeTag(t) {
+			continue
 		}
-		lacksRoom := t.words != "" && !l.placeTag(t)
-		if lacksRoom && t.inBoth && !t.clashes {
+		switch {
+		case t.inBoth && !t.clashes:
 			t.words, t.hasNote = say.Text("in both"), false
 			l.placeTag(t)
+		case l.frame.Nodes[i].Far:
+			l.placeTag(l.newTag(id, choice, false))
 		}
 	}
+}
+
+// newTag returns a node's tag, which has no place yet, and may have no words.
+func (l *Layout) newTag(id core.NodeID, choice tagChoice, withDelay bool) nodeTag {
+	t := nodeTag{node: id, size: 13 * l.wordScale(), clashes: l.clashes[id].Words != ""}
+	t.words, t.inBoth = l.tagWords(id, l.tagsNameRivals(), withDelay)
+	switch note := l.noteOutside(id); {
+	case t.clashes:
+		t.words = l.clashes[id].Words
+	case choice == allTags:
+		t.words, t.hasNote = ui.Commas(note, t.words), note != ""
+	default:
+		t.words = ui.When(t.inBoth && choice == onlyInBoth, say.Text("in both"))
+	}
+	return t
 }
 
 // placeTag adds a tag at the first of its places that has room, and reports whether there is one.

@@ -60,8 +60,10 @@ func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
 }
 
 // canPinWay reports whether a message can take the same way in every shape. Those at a wall and snapshots need their own ways.
-func (l *Layout) canPinWay(v *view.Message) bool {
-	mayGetLabel := len(l.Nodes) < stage.ManyNodes && (!isHeartbeat(v) || v.LastRead > 0)
+func (l *Layout) canPinWay(fl *flight) bool {
+	v := fl.message
+	isPlainHeartbeat := isHeartbeat(v) && v.LastRead == 0 && fl.rank != rankNamed
+	mayGetLabel := len(l.Nodes) < stage.ManyNodes && !isPlainHeartbeat
 	needsOwnWay := l.HasRows() || v.Snapshot || l.IsCut(v.From, v.To)
 	return mayGetLabel && !needsOwnWay
 }
@@ -73,7 +75,7 @@ func (l *Layout) pinWays(m *app.Model, flights []flight) {
 	}
 	pinned := slices.Clone(flights)
 	for i := range pinned {
-		if l.canPinWay(pinned[i].message) {
+		if l.canPinWay(&pinned[i]) {
 			l.pinWay(&pinned[i])
 		}
 	}

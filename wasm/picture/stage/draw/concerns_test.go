@@ -1,0 +1,84 @@
+package draw_test
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
+)
+
+func hasArrowInFlight(s vdom.Scene) bool { return len(scenetest.Drawn(s, "arrows.")) > 0 }
+
+func TestALessonMutesRoutineMessagesUnlessTheyMatter(t *testing.T) {
+	t.Parallel()
+	const (
+		committed = "propose 1 set x 5\nprocess-ready 1\nstabilize 2 3\nstabilize 1\n"
+		answered  = "stabilize 2 3\n"
+	)
+	for name, c := range map[string]struct{ lines, words string }{
+		"heartbeats":          {heartbeatsOf1, "heartbeats"},
+		"heartbeat responses": {heartbeatsOf1 + answered, "heartbeat responses"},
+		"the commit index":    {committed, "append requests"},
+		"its answers":         {committed + answered, "acknowledgements"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			for _, size := range []stage.Size{ringSize, phoneSize} {
+				open := func(text string) *app.Model {
+					m := pagetest.Opened(t, ledBy1(3)+c.lines+"say "+text+"\ncard none\nshow none\n")
+					pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
+					return m
+				}
+				m := open("S1 has a log, and a client.")
+				require.Len(t, m.Session.Frame.Messages, 2)
+				require.Empty(t, stopPictureOf(scene.Draw(m)).sent)
+				require.False(t, hasArrowInFlight(scene.Draw(m)))
+
+				pagetest.Send(t, m, app.Act{ID: action.SelectMessage, Arg: m.Session.Frame.Messages[0].Name})
+				for _, s := range []vdom.Scene{scene.Draw(m), scene.Draw(open("S1 has a log, and a client. Look at the " + c.words + "."))} {
+					require.NotEmpty(t, stopPictureOf(s).sent)
+					require.True(t, hasArrowInFlight(s))
+				}
+			}
+		})
+	}
+}
+
+func TestAQuestionKeepsTheHeartbeatThatItAsksAbout(t *testing.T) {
+	t.Parallel()
+	s := scene.Draw(scenetest.LessonAt(t, "log-repair.commit-too-early", ringSize))
+	require.Equal(t, "heartbeat", stopPictureOf(s).sent)
+}
+
+func TestALabelledHeartbeatResponseDoesNotSeemToHaveArrived(t *testing.T) {
+	t.Parallel()
+	m := scenetest.LessonAt(t, "log-repair.heartbeats-in-the-paper", ringSize)
+	s, nodes := scene.Draw(m), m.Stage.Plan().Nodes
+	require.Equal(t, "still here", stopPictureOf(s).sent)
+	x, y := scenetest.Place(t, scenetest.WithAttr(s, "data-form", "pill")[0])
+	require.Greater(t, nodes[0].Distance(stage.Pixel{X: x, Y: y}), 0.29*nodes[0].Distance(nodes[2]))
+	isFaint := func(e vdom.Element) bool { return strings.Contains(scenetest.Attr(e, "class"), "faint") }
+	require.False(t, slices.ContainsFunc(scenetest.Drawn(s, "arrows."), isFaint))
+}
+
+func TestTheLessonOnSlowWritesLabelsAtMostFiveMessages(t *testing.T) {
+	t.Parallel()
+	for _, size := range []stage.Size{ringSize, phoneSize} {
+		for step := 1; step <= 12; step++ {
+			p := stopPictureOf(scene.Draw(scenetest.LessonAt(t, "write-latency."+strconv.Itoa(step), size)))
+			labels := strings.FieldsFunc(p.causes+","+p.sent, func(r rune) bool { return r == ',' })
+			require.LessOrEqual(t, len(labels), 5, "step %d: %v", step, labels)
+		}
+	}
+}
