@@ -15,7 +15,8 @@ import (
 // returns false if no event is possible.
 //
 // It never draws WipeDisk, RestoreDisk or ForceNewCluster, because Raft guarantees
-// nothing after them. Only leaders send a snapshot: the receiver considers the sender
+// nothing after them. Nor does it draw SetDistance, since it already delays messages.
+// Only leaders send a snapshot: the receiver considers the sender
 // its leader, and if that is wrong, the library may panic (core,
 // TestSnapshotOfAFollowerMisleadsItsReceiver).
 func Chaos(c *core.Cluster, random, oneIn uint64) (core.Event, bool) {

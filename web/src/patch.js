@@ -267,7 +267,7 @@ export const resetPage = () => {
     }
   }
   restoreRegions();
-  rememberFocus(); // There is none to keep now: restoreCaret brings it back.
+  rememberFocus(); // Nothing has the focus now; restoreCaret brings it back.
 };
 
 /**

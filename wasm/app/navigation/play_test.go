@@ -73,7 +73,7 @@ func TestAFreshClusterHasNoNoticeOnAPhone(t *testing.T) {
 	require.Empty(t, x.Notices.Current.Text)
 }
 
-func TestPlayPassesOverARunThatAnotherTabHasOpen(t *testing.T) {
+func TestPlayPrefersTheRunThatThisTabLeftToANewerOne(t *testing.T) {
 	t.Parallel()
 	b := pagetest.NewBrowser()
 	x := b.Open(t, "", "")
