@@ -49,13 +49,13 @@ var viewports = []viewport{
 
 // docsPictures maps the scenarios that the documentation shows to their files in docs/pictures.
 var docsPictures = map[string]string{
-	"labelled":       "page.png",
-	"given":          "given.png",
-	"given-question": "question.png",
-	"try":            "try.png",
-	"challenge":      "challenge.png",
-	"source":         "source.png",
-	"grades":         "grades.png",
+	"labelled":  "page.png",
+	"given":     "given.png",
+	"storage":   "storage.png",
+	"try":       "try.png",
+	"challenge": "challenge.png",
+	"source":    "source.png",
+	"grades":    "grades.png",
 }
 
 // screenshot is a picture to take.

@@ -121,10 +121,15 @@ var scenarios = []scenario{
 		glassraft.load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n");
 		for (const id of ["new", "from.figure-7", "show-answers"]) { await soon(); click(id); }
 		while (!element("given-winners")) await soon();`},
-	{name: "given-question", link: "given1.5.1,2,4/1,2/1,2/1/1,3", script: clickJS + `
+	{name: "storage", script: clusterJS + `
+		const earlier = ["campaign 1", "stabilize", "propose 1 set x 1", "stabilize", "snapshot 2", "compact 2 2", "propose 1 set y 2", "stabilize"];
+		for (const command of [...earlier, "crash 5", "disk 4 hang", "propose 1 set x 5"]) glassraft.do(command);
 		await soon();
-		click("show-answers");
-		while (!element("given-winners")) await soon();`},
+		click("view-storage");
+		while (!/stores? x=5/.test(element("stop-headline")?.textContent)) {
+			press({ key: "ArrowRight" });
+			for (let i = 0; i < 6; i++) await soon();
+		}`},
 	{name: "source", script: clusterJS + `
 		for (const command of ["campaign 1", "process-ready 1", "deliver-msgs 2"]) glassraft.do(command);
 		press({ key: "v" });
