@@ -57,3 +57,22 @@ func restartTag(e core.Restart) say.Text {
 	}
 	return say.Fill("restarted with {options}", say.Verbatim(options)) // Translators: a tag on a node.
 }
+
+// Earlier returns a tag for the node on the card, with the part of its past that explains the decision and that the picture
+// doesn't show: its vote, or the term that it led. It usually returns "".
+func (m *Model) Earlier(id core.NodeID) say.Text {
+	d := m.Shown()
+	if d == nil || d.Node != id {
+		return ""
+	}
+	check := d.Decider()
+	refusesSecondVote := check.Kind == view.CheckVoteFree && d.Outcome == view.Failed
+	stepsDown := check.Kind == view.CheckTerm && d.Role == core.Leader && m.session.Frame.Nodes[id-1].Term > check.Right.Term
+	switch {
+	case refusesSecondVote:
+		return say.Fill("already voted for {node}", check.Holder) // Translators: a tag on a node.
+	case stepsDown:
+		return say.Fill("led term {term}", check.Right.Term) // Translators: a tag on a node that has just stepped down.
+	}
+	return ""
+}

@@ -1,5 +1,5 @@
 // Package mention finds what an English text speaks of: the nodes, terms, entries and messages in a sentence. The page marks
-// them. In a lesson, they also decide which messages get labels and arrows.
+// them. In a lesson, the text also decides which messages get labels and arrows.
 //
 // It reads texts because teachers write them, and nothing else says what they mean. It knows a few fixed phrases and no
 // grammar, and finds nothing when in doubt: a wrong mark is worse than none.

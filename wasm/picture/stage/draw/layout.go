@@ -31,11 +31,12 @@ type Layout struct {
 	showsClient bool
 	showsLogs   bool
 	followsText bool
+	isAsking    bool        // a lesson waits for the answer to its question
 	isStorage   bool        // the rows say what the disks are doing, and only a stop's messages are drawn
 	hasNoLane   bool        // the logs have the room of the messages
 	readable    float64     // the smallest size of words on the screen, as a fraction of their full size
 	taken       []stage.Box // what stands still besides the nodes
-	returns     []say.Text  // for each node, that it has just restarted or thawed
+	pasts       []say.Text  // for each node, what its tag says about its past, such as "restarted"
 	beside      beside
 	bands       bands
 	choice      stage.Band // the nodes that the reader has chosen; it has strokes only if one outline can surround them
@@ -51,6 +52,7 @@ func newLayout(b *ui.Builder, m *app.Model) Layout {
 	look, f := &b.Look, m.Session.Frame
 	l := Layout{Plan: m.Stage.Plan(), showsClient: look.Topics.Clients, showsLogs: look.Topics.Logs, followsText: look.Stage.FollowsText}
 	l.clashes, l.frame, l.isStill = ui.ClashesOf(b, m), f, !m.Session.IsRunning()
+	l.isAsking = look.IsAsking
 	l.isStorage = m.Table.ShowsStorage()
 	l.hasNoLane = l.isStorage && m.Table.Layout().Narrow
 	l.readable = smallWords
@@ -64,7 +66,11 @@ func newLayout(b *ui.Builder, m *app.Model) Layout {
 	}
 	l.bands.values, l.joint = shownBands(look, m), jointMembership(f)
 	for i := range f.Nodes {
-		l.returns = append(l.returns, m.Cards.Return(&f.Nodes[i]))
+		past := m.Cards.Return(&f.Nodes[i])
+		if l.followsText && !l.HasRows() { // In rows, it would take the room of the messages.
+			past = ui.Commas(m.Cards.Earlier(f.Nodes[i].ID), past)
+		}
+		l.pasts = append(l.pasts, past)
 	}
 	l.choice.Members = look.Stage.Choice
 	l.beside = l.planBeside()

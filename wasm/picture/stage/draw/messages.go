@@ -77,8 +77,8 @@ func (b *Canvas) MessageBoxes(m *app.Model, ids []core.MsgID) (boxes []stage.Box
 	return boxes
 }
 
-// drawArrows draws an arrow for each direction in which a message flies. If a wall is in the way, it is a dotted line
-// that ends there.
+// drawArrows draws an arrow for each direction in which a message flies, unless it is muted. If a wall is in the way,
+// it is a dotted line that ends there.
 func drawArrows(b *Canvas, m *app.Model) {
 	l := &b.Layout
 	if len(l.Nodes) >= stage.ManyNodes || len(b.flights) == 0 {

@@ -123,5 +123,11 @@ func TestWordsOfNodesInRowsHaveElevenPixels(t *testing.T) {
 func TestAFarNodesTagGivesTheDelayWhereThereIsRoom(t *testing.T) {
 	t.Parallel()
 	require.Equal(t, "far: +40 ms", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "write-latency.2", ringSize)), "tag.S5"))
-	require.Equal(t, "far", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "write-latency.2", phoneSize)), "tag.S5"))
+	require.Equal(t, "far", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "write-latency.3", phoneSize)), "tag.S5"))
+}
+
+func TestALessonTagsThePastThatExplainsADecision(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, "already voted for S2", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "first-election.7", ringSize)), "tag.S3"))
+	require.Equal(t, "led term 2, was frozen", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "leader-crash.11", ringSize)), "tag.S2"))
 }

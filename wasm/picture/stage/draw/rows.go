@@ -50,8 +50,8 @@ func (l *Layout) RowPlace(row core.NodeID, p Pill, number, count int) (at stage.
 	return stage.Pixel{X: x, Y: node.Y + (float64(number%lines)-float64(lines-1)/2)*dotPitch}, false
 }
 
-// rowOf returns the node beside which a message stands, before and after it arrives. That is the one that is asked or that answers,
-// because the other may talk to many.
+// rowOf returns the node beside which a message stands, before and after it arrives: a request's receiver or a response's
+// sender, so that labels don't pile up beside the leader.
 func rowOf(v *view.Message) core.NodeID {
 	if v.Response {
 		return v.From
@@ -59,7 +59,7 @@ func rowOf(v *view.Message) core.NodeID {
 	return v.To
 }
 
-// inMidMargin moves a pill to the middle of the margin if that is free. Its label will stand there when it has arrived.
+// inMidMargin moves a pill to the middle of the margin if that is free, so that it stays put when the message arrives.
 func (l *Layout) inMidMargin(row core.NodeID, p Pill, at stage.Pixel) stage.Pixel {
 	middle := stage.Pixel{X: min(l.leftEdge(row)/2, at.X), Y: at.Y}
 	if l.isUncovered(stage.BoxAround(middle, p.Width, p.Height)) {
@@ -111,6 +111,9 @@ func moveDotsAside(b *Canvas, arrows []arrow) {
 		at, middle := fl.way.To, l.NodePosition(rowOf(fl.message)).Y
 		cover := slices.IndexFunc(words, func(box stage.Box) bool {
 			box.Right += 2 * dotRoom // for the head of a label's arrow
+			if fl.message.Response { // On a request's arrow, it would seem to arrive.
+				box.Right = max(box.Right, l.leftEdge(fl.message.From))
+			}
 			return box.Distance(at) < dotRoom/2
 		})
 		isMovable := fl.rank == rankDot && !fl.isMarked && !l.waitsAtWall(fl)

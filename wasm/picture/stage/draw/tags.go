@@ -62,7 +62,7 @@ func (l *Layout) tagWords(id core.NodeID, withRival, withDelay bool) (words say.
 	if l.PassesWalls(id) {
 		words = ui.Commas(words, "reaches all") // Translators: a node that was added after a wall, which doesn't hold for it.
 	}
-	return ui.Commas(l.clashes[id].Words, l.returns[id-1], ui.When(withRival, l.rivalWords(id)), words), inBoth
+	return ui.Commas(l.clashes[id].Words, l.pasts[id-1], ui.When(withRival, l.rivalWords(id)), words), inBoth
 }
 
 func farWords(withDelay bool) say.Text {
@@ -116,8 +116,8 @@ func (l *Layout) placeTags(choice tagChoice) {
 	const sharedMargin = 160 // holds a far node's full tag and a message's label
 	for i := range l.Nodes {
 		id := core.NodeID(i + 1)
-		hasRoomForDelay := !l.HasRows() || l.marginWidth() >= sharedMargin
-		t := l.newTag(id, choice, hasRoomForDelay)
+		withDelay := !l.HasRows() || l.marginWidth() >= sharedMargin || l.isAsking // A question needs it more than it needs labels.
+		t := l.newTag(id, choice, withDelay)
 		if t.words == "" || l.placeTag(t) {
 			continue
 		}

@@ -62,7 +62,8 @@ func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
 // canPinWay reports whether a message can take the same way in every shape. Those at a wall and snapshots need their own ways.
 func (l *Layout) canPinWay(fl *flight) bool {
 	v := fl.message
-	isPlainHeartbeat := isHeartbeat(v) && v.LastRead == 0 && fl.rank != rankNamed
+	isLabelledInLesson := l.followsText && fl.rank != rankDot
+	isPlainHeartbeat := isHeartbeat(v) && v.LastRead == 0 && !isLabelledInLesson
 	mayGetLabel := len(l.Nodes) < stage.ManyNodes && !isPlainHeartbeat
 	needsOwnWay := l.HasRows() || v.Snapshot || l.IsCut(v.From, v.To)
 	return mayGetLabel && !needsOwnWay

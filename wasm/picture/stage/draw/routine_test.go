@@ -59,15 +59,19 @@ func TestAQuestionKeepsTheHeartbeatThatItAsksAbout(t *testing.T) {
 	t.Parallel()
 	s := scene.Draw(scenetest.LessonAt(t, "log-repair.commit-too-early", ringSize))
 	require.Equal(t, "heartbeat", stopPictureOf(s).sent)
+	m := pagetest.Opened(t, ledBy1(3)+heartbeatsOf1+"ask Will S1's heartbeats arrive?\n  + yes\n  - no\nstabilize\n")
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: ringSize})
+	require.Equal(t, "heartbeat, heartbeat", stopPictureOf(scene.Draw(m)).sent)
 }
 
 func TestALabelledHeartbeatResponseDoesNotSeemToHaveArrived(t *testing.T) {
 	t.Parallel()
-	m := scenetest.LessonAt(t, "log-repair.heartbeats-in-the-paper", ringSize)
+	m := scenetest.LessonAt(t, "log-repair.heartbeats", ringSize)
 	s, nodes := scene.Draw(m), m.Stage.Plan().Nodes
 	require.Equal(t, "still here", stopPictureOf(s).sent)
 	x, y := scenetest.Place(t, scenetest.WithAttr(s, "data-form", "pill")[0])
-	require.Greater(t, nodes[0].Distance(stage.Pixel{X: x, Y: y}), 0.29*nodes[0].Distance(nodes[2]))
+	require.Greater(t, nodes[0].Distance(stage.Pixel{X: x, Y: y}), 0.29*nodes[0].Distance(nodes[2]), "responses start at 30% of their way")
+	require.True(t, hasArrowInFlight(s))
 	isFaint := func(e vdom.Element) bool { return strings.Contains(scenetest.Attr(e, "class"), "faint") }
 	require.False(t, slices.ContainsFunc(scenetest.Drawn(s, "arrows."), isFaint))
 }
@@ -79,6 +83,29 @@ func TestTheLessonOnSlowWritesLabelsAtMostFiveMessages(t *testing.T) {
 			p := stopPictureOf(scene.Draw(scenetest.LessonAt(t, "write-latency."+strconv.Itoa(step), size)))
 			labels := strings.FieldsFunc(p.causes+","+p.sent, func(r rune) bool { return r == ',' })
 			require.LessOrEqual(t, len(labels), 5, "step %d: %v", step, labels)
+			if step == 8 {
+				require.Equal(t, []string{"have index 5"}, labels, "the acknowledgement that commits the write")
+			}
 		}
 	}
+}
+
+func TestAPresentationMutesRoutineMessagesAtItsStops(t *testing.T) {
+	t.Parallel()
+	m := scenetest.LessonAt(t, "write-latency.6", ringSize)
+	pagetest.Press(t, m, action.TogglePresenting)
+	pagetest.Send(t, m, app.Key{Key: "PageDown"})
+	pagetest.Send(t, m, app.Key{Key: "PageDown"}) // The second press skips to the stop.
+	require.True(t, m.Lessons.IsAtStop())
+	require.NotEmpty(t, m.Session.Frame.Messages)
+	s := scene.Draw(m)
+	require.False(t, hasArrowInFlight(s))
+	require.Contains(t, stopPictureOf(s).causes, "commit", "the stop is about applying")
+}
+
+func TestAMoveKeepsTheHeartbeatThatTheReaderDelivers(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Opened(t, ledBy1(3)+heartbeatsOf1+"say Go ahead.\nyou deliver-msgs 2\nsay Done.\n")
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: ringSize})
+	require.Equal(t, "heartbeat", stopPictureOf(scene.Draw(m)).sent)
 }

@@ -1,0 +1,70 @@
+package draw
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/narration"
+)
+
+// muteRoutine takes the labels and arrows from routine messages while a lesson waits for the reader. In crowded rows, it leaves these
+// messages out, because their dots would bury the labels.
+func muteRoutine(b *Canvas, m *app.Model, flights []flight) []flight {
+	isWaiting := !m.Lessons.Playback().Active() || m.Lessons.IsAtStop()
+	if !b.Look.Stage.FollowsText || m.Session.Playing || !isWaiting {
+		return flights
+	}
+	for i := range flights {
+		if fl := &flights[i]; isRoutine(fl.message, m.Session.Frame) && !isSubject(b, m, fl.message) {
+			fl.isAside, fl.isMuted = true, true
+		}
+	}
+	if l := &b.Layout; l.HasRows() && len(flights) > len(l.Nodes) {
+		return slices.DeleteFunc(flights, func(fl flight) bool { return fl.isMuted })
+	}
+	return flights
+}
+
+// isSubject reports whether a lesson's step or its stop is about a message itself, not just about its nodes. The step's marks include
+// the messages that the reader is to act on. A message that is held or selected counts too.
+func isSubject(b *Canvas, m *app.Model, v *view.Message) bool {
+	isNamed := b.Look.Marks.HasMessage(v) || slices.Contains(b.Look.Marks.Asked, v.ID)
+	if isNamed || v.Held || m.Panels.Selection.Message == v.ID {
+		return true
+	}
+	isOutcomeOf := func(c narration.Cause) bool {
+		request := &c.Message
+		isAnswer := v.Response && v.From == request.To && v.To == request.From
+		acknowledgesEntries := request.Entries > 0 && v.Index >= request.Index+core.Index(request.Entries)
+		isAlone := len(m.Session.Frame.Messages) == 1
+		return isAnswer && (acknowledgesEntries || isAlone)
+	}
+	ofStop := m.Cards.StepMarks()
+	return ofStop != nil && (slices.Contains(ofStop.Sent, v.ID) || slices.ContainsFunc(ofStop.Causes, isOutcomeOf))
+}
+
+// isRoutine reports whether a message is a heartbeat, an append request that only carries the commit index, or an answer to one of these.
+func isRoutine(v *view.Message, f *view.Frame) bool {
+	switch v.Type {
+	case "MsgApp":
+		return v.Entries == 0 && v.Index >= v.Commit // An empty request below the commit index is a probe.
+	case "MsgAppResp":
+		return !v.Reject && v.Index > 0 && acknowledgesNothingNew(v, f) // Without an index, it reports a higher term.
+	}
+	return isHeartbeat(v)
+}
+
+// acknowledgesNothingNew reports whether an acknowledgement repeats an earlier one, as the answer to a request without entries does.
+func acknowledgesNothingNew(v *view.Message, f *view.Frame) bool {
+	leader := &f.Nodes[v.To-1]
+	known := leader.Commit // A former leader has forgotten who acknowledged what.
+	for _, p := range leader.Progress {
+		if p.Node == v.From {
+			known = p.Match
+		}
+	}
+	saidItBefore := func(other view.Message) bool { return other.Raw == v.Raw && other.ID.Seq < v.ID.Seq }
+	return v.Index <= known || slices.ContainsFunc(f.Messages, saidItBefore)
+}
