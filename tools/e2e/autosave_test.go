@@ -280,8 +280,6 @@ func userAgent(name string) func(*page) {
 
 // duplicate gives a new tab the address and the run of another in free play, as a browser that duplicates a tab does.
 func (p *page) duplicate(run string) {
-	p.Preload(p.t, `if (location.host !== "") {
-		sessionStorage["glassraft.tab"] ??= `+quoted(p.t, run)+`;
-		history.replaceState(history.state, "", "#play");
-	}`)
+	p.URL += "#play"
+	p.Preload(p.t, `if (location.host !== "") sessionStorage["glassraft.tab"] ??= `+quoted(p.t, run))
 }
