@@ -11,7 +11,7 @@ import (
 // listen collects the live region's texts in the page's variable heard.
 func (p *page) listen() {
 	p.t.Helper()
-	evaluate[any](p, `window.heard = []; new MutationObserver(() => heard.push(speech.textContent)).observe(speech, { childList: true })`)
+	evaluate[any](p, `window.heard = [], new MutationObserver(() => heard.push(speech.textContent)).observe(speech, { childList: true })`)
 }
 
 func TestFeedbackIsSpokenOnceAndInOrder(t *testing.T) {
@@ -38,7 +38,7 @@ func TestAPlayingRunSpeaksFewHeadlinesAndItsSituation(t *testing.T) {
 	p.press("next")
 	p.waitText("speech", "asks for votes")
 	p.listen()
-	evaluate[any](p, `window.later = performance.now() + 3000; void (performance.now = () => later)`) // There is time for one headline.
+	evaluate[any](p, `window.later = performance.now() + 3000, void (performance.now = () => later)`) // There is time for one headline.
 	p.press("play")
 	p.waitText("speech", "all three agree")
 	heard := evaluate[[]string](p, "heard")

@@ -22,6 +22,8 @@ var unsupportedTests = map[browser.Name]map[string]string{
 		"TestSlowOfflineIsSwitchedOnThePage": noQuota,
 		"TestSlowPageLoadsWithFullStorage":   noQuota,
 		"TestSlowSingleFileKeepsItsPolicy":   "it runs nothing before the scripts of a file, so nothing records what the page refuses at its start",
+
+		"TestTheFocusStaysInViewAtFourTimesTheSize": "without a window manager, its window never becomes active, so no element matches :focus",
 	},
 }
 
