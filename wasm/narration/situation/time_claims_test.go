@@ -112,12 +112,7 @@ var timeClaims = map[string]func(w witness, s []string){
 				return
 			}
 			leader := c.Nodes()[change.Node-1]
-			index := indexOf(leader, s[2])
-			for _, e := range leader.Unsaved() {
-				if string(e.GetData()) == "set x "+s[2] {
-					index = core.Index(e.GetIndex())
-				}
-			}
+			index := firstIndexOf(leader, s[2])
 			if committed < index && index <= change.After.Commit {
 				counted, far = nil, nil
 				for id, p := range leader.Progress() {
@@ -141,4 +136,18 @@ var timeClaims = map[string]func(w witness, s []string){
 		w.Len(times, n)
 		w.Equal([]string{inMs((times[(n-1)/2] + times[n/2]) / 2), inMs(times[n-1])}, s[2:])
 	},
+}
+
+// firstIndexOf returns where a node's log first has a write to x, or 0. The network may duplicate a forwarded write, and then
+// the first copy answers the client.
+func firstIndexOf(n *core.Node, value string) core.Index {
+	first, _ := n.Disk().FirstIndex()
+	end, _ := n.Disk().LastIndex()
+	saved, _ := n.Disk().Entries(first, end+1, 1<<30)
+	for _, e := range slices.Concat(saved, n.Unsaved()) {
+		if string(e.GetData()) == "set x "+value {
+			return core.Index(e.GetIndex())
+		}
+	}
+	return 0
 }

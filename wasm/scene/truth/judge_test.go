@@ -151,9 +151,22 @@ func (j *judge) look(m *app.Model, s vdom.Scene) {
 		}
 	}
 	for _, id := range j.refused {
-		j.check("headline of a refused entry", "", !regexp.MustCompile(`(`+id.String()+`|followers)[^;]* appl`).MatchString(j.drawn["headline.stop"].Text))
+		headline := j.drawn["headline.stop"].Text
+		if j.hasReconfigured(id) { // A membership change doesn't go through the machine, so it may be applied among refused entries.
+			headline = regexp.MustCompile(`appl\w+ “\w+ S\d+”`).ReplaceAllString(headline, "")
+		}
+		j.check("headline of a refused entry", "", !regexp.MustCompile(`(`+id.String()+`|followers)[^;]* appl`).MatchString(headline))
 	}
 	j.chips(m)
+}
+
+func (j *judge) hasReconfigured(id core.NodeID) bool {
+	for _, fx := range j.effects {
+		if change, is := fx.(core.MembershipChanged); is && change.Node == id {
+			return true
+		}
+	}
+	return false
 }
 
 func (j *judge) cell(key string, o, leader node, index, term uint64) {
