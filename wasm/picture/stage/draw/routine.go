@@ -36,10 +36,9 @@ func isSubject(b *Canvas, m *app.Model, v *view.Message) bool {
 	}
 	isOutcomeOf := func(c narration.Cause) bool {
 		request := &c.Message
-		isAnswer := v.Response && v.From == request.To && v.To == request.From
 		acknowledgesEntries := request.Entries > 0 && v.Index >= request.Index+core.Index(request.Entries)
 		isAlone := len(m.Session.Frame.Messages) == 1
-		return isAnswer && (acknowledgesEntries || isAlone)
+		return answers(v, request) && (acknowledgesEntries || isAlone)
 	}
 	ofStop := m.Cards.StepMarks()
 	return ofStop != nil && (slices.Contains(ofStop.Sent, v.ID) || slices.ContainsFunc(ofStop.Causes, isOutcomeOf))
