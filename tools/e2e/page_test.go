@@ -85,8 +85,16 @@ func openPage(t testing.TB, before ...func(*page)) *page {
 func openAnimatedPage(t testing.TB, before ...func(*page)) *page {
 	t.Helper()
 	p := startPage(t, before...)
-	p.call("pause()")
+	p.pauseInFreePlay()
 	return p
+}
+
+// pauseInFreePlay ends the intro and pauses the run. It waits for the layout, because the stage gets another size, and the
+// page learns that size only after it has drawn.
+func (p *page) pauseInFreePlay() {
+	p.t.Helper()
+	p.call("pause()")
+	p.waitUntilStill()
 }
 
 // requireHealthy checks that the Go program has neither ended nor failed. boot.js shows a failure as soon as the
@@ -327,7 +335,7 @@ func (p *page) openSibling(before ...func(*page)) *page {
 	q.Navigate(q.t, q.URL)
 	q.t.Cleanup(q.requireHealthy)
 	q.WaitReady(q.t)
-	q.call("pause()")
+	q.pauseInFreePlay()
 	return q
 }
 
