@@ -36,6 +36,11 @@ func (k Marks) HasColumn(index core.Index) bool { return k.HasEntry(0, index) }
 // HasMessage reports whether the sentence names a message.
 func (k Marks) HasMessage(v *view.Message) bool { return slices.Contains(k.Messages, v.ID) }
 
+// NamesMessage reports whether the text names a message. Those that a question names have no mark.
+func (k Marks) NamesMessage(v *view.Message) bool {
+	return k.HasMessage(v) || slices.Contains(k.Asked, v.ID)
+}
+
 // NamesIn returns the value of data-names for a sentence: its nodes and terms, each with a class. The sentence stays one
 // text, so that it is translated as a whole, and patch.js wraps the names afterwards.
 func NamesIn(m *app.Model, sentence string) string {

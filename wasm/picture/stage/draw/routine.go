@@ -21,7 +21,8 @@ func muteRoutine(b *Canvas, m *app.Model, flights []flight) []flight {
 			fl.isAside, fl.isMuted = true, true
 		}
 	}
-	if l := &b.Layout; l.HasRows() && len(flights) > len(l.Nodes) {
+	areRowsCrowded := b.Layout.HasRows() && len(flights) > len(b.Layout.Nodes)
+	if areRowsCrowded {
 		return slices.DeleteFunc(flights, func(fl flight) bool { return fl.isMuted })
 	}
 	return flights
@@ -30,10 +31,10 @@ func muteRoutine(b *Canvas, m *app.Model, flights []flight) []flight {
 // isSubject reports whether a lesson's step or its stop is about a message itself, not just about its nodes. The step's marks include
 // the messages that the reader is to act on. A message that is held or selected counts too.
 func isSubject(b *Canvas, m *app.Model, v *view.Message) bool {
-	isNamed := b.Look.Marks.HasMessage(v) || slices.Contains(b.Look.Marks.Asked, v.ID)
-	if isNamed || v.Held || m.Panels.Selection.Message == v.ID {
+	if b.Look.Marks.NamesMessage(v) || v.Held || m.Panels.Selection.Message == v.ID {
 		return true
 	}
+	// A response doesn't say which request it answers. It counts if it acknowledges the request's entries, or if no other message is in flight.
 	isOutcomeOf := func(c narration.Cause) bool {
 		request := &c.Message
 		acknowledgesEntries := request.Entries > 0 && v.Index >= request.Index+core.Index(request.Entries)
@@ -48,7 +49,7 @@ func isSubject(b *Canvas, m *app.Model, v *view.Message) bool {
 func isRoutine(v *view.Message, f *view.Frame) bool {
 	switch v.Type {
 	case "MsgApp":
-		return v.Entries == 0 && v.Index >= v.Commit // An empty request below the commit index is a probe.
+		return v.Entries == 0 && v.Index >= v.Commit // Below the commit index, an empty request tests the follower's log.
 	case "MsgAppResp":
 		return !v.Reject && v.Index > 0 && acknowledgesNothingNew(v, f) // Without an index, it reports a higher term.
 	}

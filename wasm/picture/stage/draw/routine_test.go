@@ -59,9 +59,21 @@ func TestAQuestionKeepsTheHeartbeatThatItAsksAbout(t *testing.T) {
 	t.Parallel()
 	s := scene.Draw(scenetest.LessonAt(t, "log-repair.commit-too-early", ringSize))
 	require.Equal(t, "heartbeat", stopPictureOf(s).sent)
-	m := pagetest.Opened(t, ledBy1(3)+heartbeatsOf1+"ask Will S1's heartbeats arrive?\n  + yes\n  - no\nstabilize\n")
-	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: ringSize})
-	require.Equal(t, "heartbeat, heartbeat", stopPictureOf(scene.Draw(m)).sent)
+	for _, question := range []string{"Will S1's heartbeats arrive?", "Will the heartbeats arrive?"} {
+		m := pagetest.Opened(t, ledBy1(3)+heartbeatsOf1+"ask "+question+"\n  + yes\n  - no\nstabilize\n")
+		pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: ringSize})
+		require.Equal(t, "heartbeat, heartbeat", stopPictureOf(scene.Draw(m)).sent, question)
+	}
+}
+
+func TestAQuestionLabelsItsMessagesAmongOthers(t *testing.T) {
+	t.Parallel()
+	for step, label := range map[string]string{"5": "heartbeat", "8": "commit index 3"} {
+		for _, size := range []stage.Size{ringSize, phoneSize} {
+			s := scene.Draw(scenetest.LessonAt(t, "responses-out-of-order."+step, size))
+			require.Contains(t, stopPictureOf(s).sent, label)
+		}
+	}
 }
 
 func TestALabelledHeartbeatResponseDoesNotSeemToHaveArrived(t *testing.T) {

@@ -111,7 +111,7 @@ func moveDotsAside(b *Canvas, arrows []arrow) {
 		at, middle := fl.way.To, l.NodePosition(rowOf(fl.message)).Y
 		cover := slices.IndexFunc(words, func(box stage.Box) bool {
 			box.Right += 2 * dotRoom // for the head of a label's arrow
-			if fl.message.Response { // On a request's arrow, it would seem to arrive.
+			if fl.message.Response { // Between a label and the node, its dot would look like an arriving request.
 				box.Right = max(box.Right, l.leftEdge(fl.message.From))
 			}
 			return box.Distance(at) < dotRoom/2

@@ -116,7 +116,7 @@ func (l *Layout) placeTags(choice tagChoice) {
 	const sharedMargin = 160 // holds a far node's full tag and a message's label
 	for i := range l.Nodes {
 		id := core.NodeID(i + 1)
-		withDelay := !l.HasRows() || l.marginWidth() >= sharedMargin || l.isAsking // A question needs it more than it needs labels.
+		withDelay := !l.HasRows() || l.marginWidth() >= sharedMargin || l.isAsking // During a question, the delay matters more than labels.
 		t := l.newTag(id, choice, withDelay)
 		if t.words == "" || l.placeTag(t) {
 			continue
