@@ -65,7 +65,7 @@ func TestNoQuestionOpensMidThought(t *testing.T) {
 			found = append(found, q.ID)
 		}
 	}
-	require.Equal(t, []string{"heartbeats", "byzantine"}, found, "these questions open at a step that continues the previous one; choose another step")
+	require.Equal(t, []string{"heartbeats"}, found, "these questions open at a step that continues the previous one; choose another step")
 }
 
 // searchCourse returns a function that lists the lessons for a query, on the Chinese page if the query is Chinese. It sets the
