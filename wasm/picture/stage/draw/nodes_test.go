@@ -124,6 +124,7 @@ func TestAFarNodesTagGivesTheDelayWhereThereIsRoom(t *testing.T) {
 	t.Parallel()
 	require.Equal(t, "far: +40 ms", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "write-latency.2", ringSize)), "tag.S5"))
 	require.Equal(t, "far", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "write-latency.3", phoneSize)), "tag.S5"))
+	require.Equal(t, "far: +40 ms", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "write-latency.8", phoneSize)), "tag.S1"))
 }
 
 func TestALessonTagsThePastThatExplainsADecision(t *testing.T) {

@@ -113,11 +113,9 @@ const (
 // placeTags finds room for the nodes' tags. The bands must have their shapes.
 func (l *Layout) placeTags(choice tagChoice) {
 	l.tags, l.taken = nil, l.besideBoxes()
-	const sharedMargin = 160 // holds a far node's full tag and a message's label
 	for i := range l.Nodes {
 		id := core.NodeID(i + 1)
-		withDelay := !l.HasRows() || l.marginWidth() >= sharedMargin || l.isAsking // During a question, the delay matters more than labels.
-		t := l.newTag(id, choice, withDelay)
+		t := l.newTag(id, choice, l.hasRoomForDelay(&l.frame.Nodes[i]))
 		if t.words == "" || l.placeTag(t) {
 			continue
 		}
@@ -129,6 +127,16 @@ func (l *Layout) placeTags(choice tagChoice) {
 			l.placeTag(l.newTag(id, choice, false))
 		}
 	}
+}
+
+// hasRoomForDelay reports whether a far node's tag may give the delay. In rows, it shares the margin with the messages' labels.
+func (l *Layout) hasRoomForDelay(n *view.Node) bool {
+	const sharedMargin = 160 // holds the full tag and a label
+	if !l.HasRows() || l.marginWidth() >= sharedMargin {
+		return true
+	}
+	// During a question, the delay matters more than labels. A leader's messages stand beside its followers.
+	return l.isAsking || l.followsText && n.Role == core.Leader.String()
 }
 
 // newTag returns a node's tag, which has no place yet, and may have no words.
