@@ -66,14 +66,15 @@ func TestAQuestionKeepsTheHeartbeatThatItAsksAbout(t *testing.T) {
 	}
 }
 
-func TestAQuestionLabelsItsMessagesAmongOthers(t *testing.T) {
+func TestAQuestionLabelsOnlyTheRoutineMessagesThatItNames(t *testing.T) {
 	t.Parallel()
-	for step, label := range map[string]string{"5": "heartbeat", "8": "commit index 3"} {
-		for _, size := range []stage.Size{ringSize, phoneSize} {
-			s := scene.Draw(scenetest.LessonAt(t, "responses-out-of-order."+step, size))
-			require.Contains(t, stopPictureOf(s).sent, label)
-		}
+	for _, size := range []stage.Size{ringSize, phoneSize} {
+		labels := func(link string) string { return stopPictureOf(scene.Draw(scenetest.LessonAt(t, link, size))).sent }
+		require.Contains(t, labels("responses-out-of-order.5"), "heartbeat")
+		require.NotContains(t, labels("late-append.5"), "commit", "that request goes to S3")
 	}
+	s := scene.Draw(scenetest.LessonAt(t, "quiz.a-hanging-disk", ringSize))
+	require.Equal(t, 1, strings.Count(stopPictureOf(s).sent, "heartbeat"), "only the one to S3")
 }
 
 func TestALabelledHeartbeatResponseDoesNotSeemToHaveArrived(t *testing.T) {
