@@ -37,11 +37,14 @@ func iframeOf(fragment string) string {
 	return `<iframe width="700" height="300" src="glassraft-player/site/embed.html` + fragment + `"></iframe>`
 }
 
-// inFrame waits until a frame is ready, and returns an expression as text. In the expression, g is the frame's API.
+// inFrame waits until a frame has opened its link, and returns an expression as text. In the expression, g is the frame's API.
 func (p *page) inFrame(i int, expression string) string {
 	p.t.Helper()
 	p.WaitUntil(p.t, fmt.Sprintf(`typeof inner === "function" && inner(%d)?.glassraft?.ready !== undefined`, i))
-	return evaluate[string](p, fmt.Sprintf(`(async (g) => { await g.ready; return String(%s); })(inner(%d).glassraft)`, expression, i))
+	api := fmt.Sprintf("inner(%d).glassraft", i)
+	evaluate[any](p, api+".ready")
+	p.waitForLink(api)
+	return evaluate[string](p, fmt.Sprintf(`((g) => String(%s))(%s)`, expression, api))
 }
 
 // leaveBy runs JavaScript that replaces the page.
