@@ -20,7 +20,7 @@ type view struct{ name, path, marker, steps string }
 // address.
 const fresh = "?"
 
-// inPage returns JavaScript that waits for the page, runs steps, and waits until
+// inPage returns JavaScript that waits for the page and its link, runs steps, and waits until
 // nothing moves. It throws an error if something takes more than two minutes.
 func inPage(steps string) string {
 	return `(async () => {
@@ -29,6 +29,8 @@ func inPage(steps string) string {
 		const until = async (so, what) => {
 			for (const end = performance.now() + 120_000; !so(); await picture()) if (performance.now() > end) throw new Error("timed out waiting for " + what);
 		};
+		await until(() => glassraft.lesson()?.steps !== 0 && glassraft.challenge()?.code !== "", "the link's lesson or challenge");
+		await picture();
 		const id = (name) => document.querySelector('[data-testid="' + name + '"]');
 		const seen = (name, text = "") => until(() => id(name)?.checkVisibility() && id(name).textContent.includes(text), name + " with " + text);
 		const rest = async () => {
