@@ -18,8 +18,8 @@ import (
 // releases lists the folders in testdata with the runs, links and scripts that each release wrote, and their results.
 // They must open in every later release. Releases 1 to 3 are the commits 123a927, ee4381f and 73d6d2e9. Releases 4 and 5
 // (02a8bb3d and 7ad89ac1) save runs as release 3 does, and their lessons are in wasm/app/testdata. Release 10 is 1.1
-// (424c3e5d), which added distance and numbers=true.
-var releases = []string{"release1", "release2", "release3", "release10"}
+// (424c3e5d), which added distance and numbers=true. Release 11 is 1.2 (afcda336), which added applied-unset-guarded.
+var releases = []string{"release1", "release2", "release3", "release10", "release11"}
 
 // summary describes a run in the format of the tables in testdata.
 func summary(h *history.History) string {
@@ -201,7 +201,7 @@ func TestScriptsOfEachReleasePlayAsTheyDid(t *testing.T) {
 		require.NoError(t, err)
 		names = append(names, found...)
 	}
-	require.Len(t, names, 170)
+	require.Len(t, names, 171)
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -18,7 +18,9 @@ import (
 	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/settings"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/mode/course"
 	"glassraft/wasm/narration/stop"
@@ -26,7 +28,7 @@ import (
 )
 
 // frozen reads something that an earlier release wrote. Releases 1 to 8 are the commits 123a927, ee4381f, 73d6d2e9, 02a8bb3d,
-// 7ad89ac1, 8e2614a6, c821594d and d3d148c1.
+// 7ad89ac1, 8e2614a6, c821594d and d3d148c1, and release 11 is afcda336.
 func frozen(t *testing.T, name string) string {
 	text, err := os.ReadFile("testdata/" + name)
 	require.NoError(t, err)
@@ -150,10 +152,39 @@ func TestSettingsOfEachReleaseApply(t *testing.T) {
 	require.True(t, finished.Done, "it stays finished, although release 2 did not store the answers")
 }
 
+// storage.json is the whole localStorage after a visit to free play, two lessons and a challenge. Each line of storage.runs has a
+// run's ID, and what its tab showed: the event, the number of events, the trace hash, the lesson's step and the challenge's moves.
+func TestStorageOfRelease11OpensWhole(t *testing.T) {
+	t.Parallel()
+	var stored map[string]string
+	require.NoError(t, json.Unmarshal([]byte(frozen(t, "release11/storage.json")), &stored))
+	for line := range strings.Lines(frozen(t, "release11/storage.runs")) {
+		b := pagetest.NewBrowser()
+		b.Settings = stored[settings.Key]
+		for key, value := range stored {
+			if id, isRun := strings.CutPrefix(key, autosave.KeyPrefix); isRun {
+				b.Runs[id] = value
+			}
+		}
+		id := strings.Fields(line)[0]
+		x := b.Open(t, id, "", func(s *app.Start) { s.Window.Stored = func(key string) string { return stored[key] } })
+		require.NoError(t, pagetest.ChallengesArrive(t, x.Model))
+		moves := 0
+		if x.Challenges.IsOpen() {
+			moves = x.Challenges.Attempt().Count
+		}
+		require.Equal(t, line, fmt.Sprintln(x.Autosave.ID(), x.Session.Frame.Event, x.Session.Total(), x.TraceHash(), x.Lessons.Player().Step(), moves))
+		require.Equal(t, 20, session.Speeds[x.Session.Speed])
+		read, _ := x.Course.ProgressIn("one-copy")
+		require.Equal(t, course.Progress{Step: 11, Steps: 11}, read)
+		require.Contains(t, x.Course.EncodeAchievements(), "one-copy:read")
+	}
+}
+
 // The tests of core/script compare these runs event by event.
 func TestLinksOfEachReleaseOpenOnThePage(t *testing.T) {
 	t.Parallel()
-	for _, release := range []string{"release1", "release2", "release3", "release10"} {
+	for _, release := range []string{"release1", "release2", "release3", "release10", "release11"} {
 		links, err := os.ReadFile("../../core/script/testdata/" + release + "/links.txt")
 		require.NoError(t, err)
 		require.NotEmpty(t, links)
