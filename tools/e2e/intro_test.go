@@ -124,11 +124,11 @@ func TestSlowIntroIsPausedAndLeft(t *testing.T) {
 	}
 }
 
-// At the start, three buttons suggest what to do next.
-func TestSlowStartButtons(t *testing.T) {
+// In free play, the header leads to the other pages.
+func TestSlowHeaderLeadsOutOfFreePlay(t *testing.T) {
 	t.Parallel()
 	for button, leads := range map[string]string{
-		"tour":      query(testID("home-crash")) + " !== null",
+		"home":      query(testID("home-crash")) + " !== null",
 		"lessons":   query(testID("course")) + "?.textContent.includes(" + quoted(t, web.Lessons()[0].Title) + ")",
 		"etcd-logs": query(testID("dialog")) + `?.textContent.includes("etcd cluster")`,
 	} {
@@ -148,7 +148,7 @@ func TestSlowFreePlayGivesHintsAndReplaysTheIntro(t *testing.T) {
 	p := openPage(t, viewport(1440, 900))
 	p.callText("load", ledCluster)
 	require.Contains(t, evaluate[string](p, `document.querySelector('[data-root="context"]').innerText`), "Click a node, or draw a wall.")
-	p.menu("tour")
+	p.press("home")
 	p.press("home-crash")
 	p.press("home-continue")
 	p.press("tour-leave")

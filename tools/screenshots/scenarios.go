@@ -99,7 +99,7 @@ var scenarios = []scenario{
 		glassraft.load("glassraft 1\nconfig without=majority-vote\nadd-nodes 5 voters=(1,2,3,4,5)\npartition 1,2 | 3,4,5\ncampaign 1\ncampaign 3\nstabilize\n");`},
 	{name: "intro", script: clickJS + `
 		glassraft.pause();
-		click("tour");
+		click("home");
 		while (!document.querySelector('[data-testid="home-crash"]')) await soon();`},
 	{name: "report", logs: "slow-disk"},
 	{name: "report-no-start", logs: "troubles/wal-damaged-3.4"},

@@ -58,7 +58,6 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		}
 	}
 	m := pagetest.Page(t, 3)
-	look(pagetest.Page(t, 3)) // where the tour begins
 	require.NoError(t, m.Do("add-clients 1"))
 	scenetest.Until(t, m, pagetest.HasLeader)
 	scenetest.Until(t, m, pagetest.HasMessages(2))
@@ -111,7 +110,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"quiz-choose", "quiz-ask", "quiz-next", "quiz-back", "quiz-round", "quiz-again", "quiz-run", "quiz-source",
 		"message-next", "move-list",
 		"close", "select-client", "select-snapshot", "browse-logs", "deselect", "mend",
-		"home", "play-left", "go-to-arrow", "lose-arrow", "diagram-legend",
+		"home", "tour", "play-left", "go-to-arrow", "lose-arrow", "diagram-legend",
 		"open-kept", "forget-kept", "save-refused", "start-anew", "dismiss", "copy-link",
 		"grade-choose", "grade-against", "grade-own", "grade-link", "grade-open", "grade-save", "grade-clear",
 		"grade-set", "grade-save-book", "grade-name-column", "grade-id-column", "grade-encoding",

@@ -119,9 +119,9 @@ func inPage(steps string) string {
 func (v view) script() string { return v.steps + ` await seen("` + v.marker + `");` }
 
 var views = []view{
-	{"start", fresh, "tour", `glassraft.pause();`},
-	{"home", fresh, "home-crash", `glassraft.pause(); await click("tour");`},
-	{"home after the crash", fresh, "tour-leave", `glassraft.pause(); await click("tour"); await click("home-crash"); await click("home-continue");`},
+	{"start", fresh, "strip", `glassraft.pause();`},
+	{"home", fresh, "home-crash", `glassraft.pause(); await click("home");`},
+	{"home after the crash", fresh, "tour-leave", `glassraft.pause(); await click("home"); await click("home-crash"); await click("home-continue");`},
 	{"at rest", fresh, "suggestion.1", `glassraft.pause();
 		glassraft.load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 1\ncrash 1\nrun for 2s\n");
 		await click("next");`},

@@ -1,4 +1,4 @@
-// Package navigation decides which run the page shows. It opens the start page, files, links and saved runs, and offers the way
+// Package navigation decides which run the page shows. It opens the home page, files, links and saved runs, and offers the way
 // back to what the user did before. It also opens the course page, which covers the run.
 //
 // Read start.go (what a page starts with), then open.go (files and links) and resume.go (saved runs).

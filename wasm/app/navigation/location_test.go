@@ -40,7 +40,7 @@ func TestPlayFindsTheRunHoweverItWasLeft(t *testing.T) {
 	t.Parallel()
 	for name, way := range map[string]app.Msg{
 		"Back to the introduction": app.Return{Page: intro.Link},
-		"the start page":           app.Act{ID: action.GoHome},
+		"the home page":            app.Act{ID: action.GoHome},
 		"a link":                   app.OpenLink{Fragment: "lesson.a-write.3"},
 		"the palette":              app.Act{ID: action.OpenLesson, Arg: "a-write"},
 	} {

@@ -49,7 +49,7 @@ func (m *Model) goToFreePlay() error {
 // freshNodes returns the size of the cluster that a visitor gets to play with.
 func (m *Model) freshNodes() int { return m.window.ClusterSize(m.home.nodes) }
 
-// hasUnusedLargeCluster reports whether the run is the start page's, which the user has not touched, and is larger than a fresh one.
+// hasUnusedLargeCluster reports whether the run is the first cluster's, which the user has not touched, and is larger than a fresh one.
 func (m *Model) hasUnusedLargeCluster() bool {
 	isLarge := len(m.session.Frame.Nodes) > m.freshNodes()
 	return isLarge && m.session.Generation == m.homeGeneration && m.autosave.SaveIfTouched() == ""

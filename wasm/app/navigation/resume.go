@@ -141,7 +141,7 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 	} else {
 		m.autosave.Resume(e, record, lock)
 	}
-	if isFreePlay(record) && record.Untouched && record.Title == "" { // It stands in for the start page's cluster.
+	if isFreePlay(record) && record.Untouched && record.Title == "" { // It stands in for the first cluster.
 		m.homeGeneration = m.session.Generation
 	}
 	switch {

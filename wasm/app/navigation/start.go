@@ -55,8 +55,8 @@ func (v Visit) savedRun(id string) autosave.Entry {
 	return autosave.Entry{}
 }
 
-// Start opens the run of the link, or the run that this tab had, or the introduction, or else plays the cluster of the
-// start page. If a link cannot be opened, it returns no error: a notice says so, which is visible on every screen. The link
+// Start opens the run of the link, or the run that this tab had, or the introduction, or else plays the first cluster of
+// free play. If a link cannot be opened, it returns no error: a notice says so, which is visible on every screen. The link
 // to the course page opens that page in front of the run, and a link to logs its dialog.
 func (m *Model) Start(v Visit) error {
 	fragment := v.Fragment

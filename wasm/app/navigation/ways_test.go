@@ -91,7 +91,7 @@ func TestTheWaysLeadOutOfTheIntroduction(t *testing.T) {
 	first := func(s *app.Start) { s.Visit.Home = true }
 	for id, want := range map[action.ID]session.ModeName{action.ListLessons: session.ModeCourse, action.GoToFreePlay: session.ModeFreePlay} {
 		x := pagetest.NewBrowser().Open(t, "", "", first)
-		hash := pagetest.NewBrowser().Open(t, "", "").TraceHash() // of the start page
+		hash := pagetest.NewBrowser().Open(t, "", "").TraceHash() // of the first cluster
 		x.Act(id)
 		require.Equal(t, want, x.Session.Mode().Name())
 		require.NoError(t, x.Update(app.Key{Key: "Escape"}))

@@ -80,7 +80,7 @@ func TestOpeningSomethingElseKeepsTheText(t *testing.T) {
 		{"a lesson", app.Act{ID: action.OpenLesson, Arg: "first-election"}},
 		{"a link to a lesson", app.OpenLink{Fragment: "lesson.first-election.2"}},
 		{"a script", app.FileOpened{Name: "other.txt", Content: []byte("glassraft 1\n" + pagetest.Three)}},
-		{"the tour", app.Act{ID: action.StartIntro}},
+		{"the home page", app.Act{ID: action.StartIntro}},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
