@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/app/autosave"
 )
 
-// Web Locks prevent two tabs from working on the same saved run.
+// Web Locks tell a tab that another one is working on a saved run. They exist only on HTTPS and on localhost.
 
 // lockWaitMs is how long a reloaded page waits for the lock that it held before the reload. It shows the run meanwhile.
 const lockWaitMs = 5_000
@@ -55,10 +55,8 @@ func (p *page) switchLock(id string) {
 // unlockWhileCached gives up the run while the page is in the browser's cache, and claims it again when the page returns.
 // Safari would release the lock by itself, and say nothing.
 func (p *page) unlockWhileCached() {
-	var left autosave.Entry
 	p.on(js.Global(), "pagehide", func(e *event) {
 		if held := p.locks.current; e.Underlying().Get("persisted").Truthy() {
-			left = autosave.Entry{ID: held.run, Value: readStorage("localStorage", autosave.KeyPrefix+held.run)}
 			p.locks.current = runLock{}
 			if held.release.Truthy() {
 				held.release.Invoke()
@@ -67,7 +65,7 @@ func (p *page) unlockWhileCached() {
 	})
 	p.on(js.Global(), "pageshow", func(e *event) {
 		if e.Underlying().Get("persisted").Truthy() {
-			p.update(app.PageRestored{Left: left})
+			p.update(app.PageRestored{})
 		}
 	})
 }
@@ -80,19 +78,15 @@ func (p *page) releaseSpareLock() {
 	}
 }
 
-// tryLock tries to acquire the lock of a run as the spare lock, and calls done with the outcome. In a browser without
-// Web Locks, only a reloaded tab can know that no other tab has its run.
+// tryLock tries to acquire the lock of a run as the spare lock, and calls done with the outcome. That is false only if the browser
+// says that another tab has the lock.
 func (p *page) tryLock(id string, done func(locked bool)) {
-	if p.locks.current.run == id {
+	locks := js.Global().Get("navigator").Get("locks")
+	if p.locks.current.run == id || !locks.Truthy() {
 		done(true)
 		return
 	}
-	locks := js.Global().Get("navigator").Get("locks")
 	wasOurs := navigationType() == "reload" && p.locks.current.run == "" && id == readStorage("sessionStorage", tabKey)
-	if !locks.Truthy() {
-		done(wasOurs)
-		return
-	}
 	p.requestLock(locks, id, map[string]any{"ifAvailable": true}, func(locked bool) {
 		if locked || !wasOurs {
 			done(locked)
@@ -128,9 +122,11 @@ func (p *page) requestLock(locks js.Value, id string, options map[string]any, do
 		return held
 	})
 	// The promise settles when the lock is released, or when the request fails.
-	p.whenSettled(locks.Call("request", autosave.KeyPrefix+id, options, granted), func(js.Value, bool) {
+	p.whenSettled(locks.Call("request", autosave.KeyPrefix+id, options, granted), func(reason js.Value, ok bool) {
 		granted.Release()
-		answer(false)
+		if !ok { // Any error but the timeout means that the page may not use locks.
+			answer(reason.Get("name").String() != "TimeoutError")
+		}
 	})
 }
 

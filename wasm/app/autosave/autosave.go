@@ -20,8 +20,9 @@ type Model struct {
 	idCount int    // the number of run IDs that this tab has generated
 	leftID  string // the ID of the user's own run that this tab has left last
 	title   string // the name of the file that the run came from; "" if there is none
-	locked  bool   // this tab holds the run's lock, which it takes at the first write
-	claimed string // the stored value of a resumed run whose lock the browser has yet to grant; otherwise ""
+	locked  bool   // this tab has taken the run's lock, which it does at the first write
+	claimed bool   // the run was resumed, and the browser has yet to say whether its lock is free
+	seen    string // the run's stored value, as this tab last read or wrote it
 
 	saver *script.Saver // serialises the current history incrementally; nil before the first save
 	saves int           // the number of calls of Bytes, so that OnRollback can detect a stale saver
@@ -120,19 +121,19 @@ func (m *Model) StartRun() {
 func (m *Model) takeNewID() {
 	m.idCount++
 	m.id = fmt.Sprintf("%s-%d", m.window.TabID, m.idCount)
-	m.locked, m.claimed, m.saved = false, "", State{}
+	m.locked, m.claimed, m.seen, m.saved = false, false, "", State{}
 }
 
 // EndRun saves the current run before another replaces it. Runs that nobody touched, or that were too short-lived to be
 // written, are not kept. An experiment or a challenge is never too short-lived.
 func (m *Model) EndRun() {
-	isStored := m.locked || m.claimed != ""
+	isStored := m.locked || m.claimed
 	k := m.Current().kind()
 	if k == ownRun && isStored {
 		m.leftID = m.id
 	}
 	switch untouched := m.isUntouched(); {
-	case untouched && m.locked:
+	case untouched && m.locked && !m.isChangedElsewhere():
 		m.window.Send(browser.DeleteRun{ID: m.id})
 	case !untouched && (isStored || k == experiment || m.attempt() != nil):
 		m.Save()
@@ -205,13 +206,16 @@ func (m *Model) SaveIfTouched() string {
 	return m.id
 }
 
-// Save writes the run if it has changed since the last time.
+// Save writes the run if it has changed since the last time. If another tab has written the run meanwhile, it writes a copy.
 func (m *Model) Save() {
 	if !m.isDirty() {
 		return
 	}
-	if m.claimed != "" { // Another tab may be working on the stored run.
-		m.takeNewID()
+	if m.isChangedElsewhere() {
+		m.continueAsCopy()
+		if !m.window.Embedded {
+			m.notices.Show("Another tab has changed this run, so this tab continues with a copy.")
+		}
 	}
 	m.writeStartMs = m.window.Now()
 	record := m.record()
@@ -227,7 +231,7 @@ func (m *Model) Save() {
 	if !m.locked || k != m.savedKind {
 		m.window.Send(browser.ListRuns{}) // OnListed deletes old runs if there are too many.
 	}
-	m.locked, m.savedKind, m.size = true, k, len(value)
+	m.locked, m.claimed, m.savedKind, m.size = true, false, k, len(value)
 	m.window.Send(browser.StoreRun{ID: m.id, Value: string(value)})
 	m.saved, m.savedMs = m.State(), m.writeStartMs
 }
@@ -254,7 +258,7 @@ func (m *Model) OnStored(id string, problem Problem) {
 	switch {
 	case id != m.id:
 	case problem == ProblemNone:
-		m.needsRoom, m.freedBytes = false, 0
+		m.needsRoom, m.freedBytes, m.seen = false, 0, m.stored()
 		m.savedMs = m.window.Now()
 		m.writeTookMs = m.savedMs - m.writeStartMs
 	case problem == ProblemFull && m.problem == ProblemNone:

@@ -31,20 +31,20 @@ func TestAReloadDoesNotWaitForTheLocks(t *testing.T) {
 	require.Equal(t, x.TraceHash(), x.Again().TraceHash())
 }
 
-func TestWorkBeforeTheLockIsSavedAsAnotherRun(t *testing.T) {
+func TestWorkBeforeTheLockIsKeptBesideThatOfItsOwner(t *testing.T) {
 	t.Parallel()
 	for name, save := range map[string]func(*pagetest.Tab){
 		"the timer fires":   func(x *pagetest.Tab) { x.Pass(3_000) },
 		"another run opens": func(x *pagetest.Tab) { x.Act(action.StartOver) },
 	} {
 		owner := beforeSlowLocks(t)
-		b, stored := owner.Browser, owner.Browser.Runs[owner.Run]
-		x := b.Open(t, owner.Run, "")
-		require.NoError(t, x.Forward(3))
+		x := owner.Browser.Open(t, owner.Run, "")
+		require.NoError(t, x.Do("crash 1"))
 		hash := x.TraceHash()
 		save(x)
 		x.AnswerLocks()
-		require.Equal(t, stored, b.Runs[owner.Run], name)
+		owner.Work(3)
+		require.Equal(t, owner.TraceHash(), owner.Again().TraceHash(), name)
 		require.Equal(t, hash, x.Again().TraceHash(), name)
 	}
 }

@@ -7,12 +7,12 @@ type Lock uint8
 
 const (
 	LockUnknown Lock = iota // the browser has not been asked yet
-	LockHeld
-	LockRefused // the run is open in another tab
+	LockHeld                // as far as the browser knows, no other tab has the run open
+	LockRefused             // the run is open in another tab
 )
 
 // Resume continues a saved run, whose value is record. With its lock, the run keeps its ID. Without, it becomes a copy, which is
-// kept only if the user adds an event. If the lock is unknown, Resume asks for it, and a write before the answer also makes a new run.
+// kept only if the user adds an event. If the lock is unknown, Resume asks for it.
 func (m *Model) Resume(e Entry, record Record, lock Lock) {
 	m.title, m.untouched, m.unattended = record.Title, record.Untouched, m.State()
 	if lock == LockRefused {
@@ -21,27 +21,48 @@ func (m *Model) Resume(e Entry, record Record, lock Lock) {
 		m.Save()
 		return
 	}
-	m.id, m.saved, m.savedKind = e.ID, m.State(), record.summary().kind()
+	m.id, m.seen, m.saved, m.savedKind = e.ID, e.Value, m.State(), record.summary().kind()
 	m.saved.faults = record.Faults
 	if lock == LockHeld {
 		m.keepLock()
 		return
 	}
-	m.claimed = e.Value
-	m.window.Send(browser.ClaimRun{ID: e.ID})
+	m.claim()
 }
 
-// Reclaim asks again for a lock that the page has given up. left is the run as it was stored at that time.
-func (m *Model) Reclaim(left Entry) {
-	if left.ID == m.id {
-		m.locked, m.claimed = false, left.Value
-		m.window.Send(browser.ClaimRun{ID: m.id})
+// Reclaim asks again for a lock that the page has given up.
+func (m *Model) Reclaim() {
+	if m.locked {
+		m.claim()
 	}
 }
 
+func (m *Model) claim() {
+	m.locked, m.claimed = false, true
+	m.window.Send(browser.ClaimRun{ID: m.id})
+}
+
 func (m *Model) keepLock() {
-	m.locked, m.claimed = true, ""
+	m.locked, m.claimed = true, false
 	m.window.Send(browser.LockRun{ID: m.id})
+}
+
+// stored returns the value that the storage holds for the current run at this moment, or "".
+func (m *Model) stored() string { return m.window.Read(KeyPrefix + m.id) }
+
+// isChangedElsewhere reports whether another tab has written the run since this tab last read or wrote it. The lock can't rule
+// that out, because browsers have no locks on plain HTTP.
+func (m *Model) isChangedElsewhere() bool {
+	value := m.stored()
+	return value != "" && value != m.seen
+}
+
+// continueAsCopy leaves the stored run to another tab. The copy takes no saved run's place until it has an event of its own.
+func (m *Model) continueAsCopy() {
+	if m.saved.events == m.State().events {
+		m.MarkExample()
+	}
+	m.takeNewID()
 }
 
 // Claim is the outcome of asking for the lock of a resumed run.
@@ -56,19 +77,17 @@ const (
 // OnClaimed handles the answer to the request of Resume. e is the run as it is stored now.
 func (m *Model) OnClaimed(e Entry, locked bool) Claim {
 	switch {
-	case m.claimed == "" || e.ID != m.id:
+	case !m.claimed || e.ID != m.id:
 		return ClaimSettled
-	case locked && e.Value == m.claimed:
-		m.keepLock()
-		return ClaimSettled
-	case locked && e.Value == "": // Another tab has deleted it.
-		m.keepLock()
+	case !locked:
+		m.continueAsCopy()
+		m.Save()
+		return ClaimCopied
+	case e.Value == "": // Another tab has deleted it.
 		m.saved = State{}
-		return ClaimSettled
-	case locked && m.saved == m.State():
+	case e.Value != m.seen && m.saved == m.State():
 		return ClaimStale
 	}
-	m.takeNewID()
-	m.Save()
-	return ClaimCopied
+	m.keepLock()
+	return ClaimSettled
 }

@@ -34,6 +34,7 @@ type Browser struct {
 	Challenges *app.FileFetched // the list that a tab loads before it starts, if it needs it; may be nil
 
 	SlowLocks bool // requests about locks wait for Tab.AnswerLocks
+	NoLocks   bool // the browser has no Web Locks, as on plain HTTP
 }
 
 // Tab is a page in that browser.
@@ -150,15 +151,19 @@ func (x *Tab) RunRequests() {
 			case b.Room > 0 && size > b.Room:
 				problem = autosave.ProblemFull
 			default:
-				require.Same(x.t, x, b.locks[e.ID], "%s is written without its lock", e.ID)
+				require.Equal(x.t, x.Run, e.ID, "the run is written before the tab has asked for its lock")
 				b.Runs[e.ID] = e.Value
 				b.Writes++
 			}
 			x.Send(app.RunStored{ID: e.ID, Problem: problem})
 		case browser.LockRun:
-			require.True(x.t, b.locks[e.ID] == nil || b.locks[e.ID] == x, "another tab holds the lock of %s", e.ID)
+			isFree := b.locks[e.ID] == nil || b.locks[e.ID] == x
+			require.True(x.t, isFree || b.SlowLocks, "another tab holds the lock of %s", e.ID)
 			maps.DeleteFunc(b.locks, func(_ string, owner *Tab) bool { return owner == x })
-			b.locks[e.ID], x.Run = x, e.ID
+			x.Run = e.ID
+			if isFree && !b.NoLocks {
+				b.locks[e.ID] = x
+			}
 		case browser.DeleteRun:
 			require.True(x.t, b.locks[e.ID] == nil || b.locks[e.ID] == x, "%s is open in another tab", e.ID)
 			delete(b.Runs, e.ID)
