@@ -6,17 +6,61 @@ import (
 	"strconv"
 	"strings"
 	"syscall/js"
-	"time"
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/settings"
 	"glassraft/wasm/picture/stage"
-	"glassraft/web"
 )
 
-// start reads the URL, the browser's capabilities and everything that is stored, and starts the model with them.
+// loadLists loads the lists of the course that the page needs in order to start, however long that takes. The loading screen stays
+// meanwhile, and the user may change the address. Only the main goroutine may call it: blocking in a callback would deadlock.
+func (p *page) loadLists() error {
+	p.awaitsList = true
+	for {
+		path, err := p.model.Navigation.MissingList(readVisit())
+		if path == "" || err != nil {
+			p.awaitsList = err != nil
+			return err
+		}
+		fetched := make(chan app.FileFetched, 1)
+		p.fetchFile(browser.FetchFile{Path: path}, func(f app.FileFetched) { fetched <- f })
+		p.update(<-fetched)
+	}
+}
+
+// readVisit reads the URL, the entry in the browser's history, and everything that is stored.
+func readVisit() navigation.Visit {
+	draft := readDraft()
+	isEditing := draft.Text != "" && !draft.Closed
+	visit := navigation.Visit{
+		Fragment:      readFragment(),
+		Home:          !isFrame() && !isEmbedded() && !isEditing,
+		Run:           readStorage("sessionStorage", tabKey),
+		SavedRuns:     readSavedRuns(nil),
+		Settings:      readStorage("localStorage", settings.Key),
+		ReducedMotion: matchesMedia("(prefers-reduced-motion: reduce)"),
+	}
+	if entry, isKnown := readHistoryEntry(); isKnown {
+		visit.Fragment = entry.Link
+		visit.ReturnTo(entry.Location)
+	} else if visit.Home && visit.Fragment == "" && navigationType() == "navigate" { // The user has asked for the plain address.
+		visit.Run = ""
+	}
+	return visit
+}
+
+func readDraft() browser.SaveDraft {
+	return browser.SaveDraft{Text: readStorage("sessionStorage", draftKey), Closed: readStorage("sessionStorage", draftClosedKey) != ""}
+}
+
+// isEmbedded reports whether the page is embed.html.
+func isEmbedded() bool {
+	return js.Global().Get("document").Get("body").Get("classList").Call("contains", "embed").Bool()
+}
+
+// start starts the model with the visit and the browser's capabilities.
 func (p *page) start() {
 	address, _, _ := strings.Cut(p.window.Location().Href(), "#")
 	navigator := js.Global().Get("navigator")
@@ -30,47 +74,19 @@ func (p *page) start() {
 		Clock:   func() int64 { return int64(js.Global().Get("Date").Call("now").Float()) },
 		Stored:  func(key string) string { return readStorage("localStorage", key) },
 
-		Embedded:     p.document.Get("body").Get("classList").Call("contains", "embed").Bool(),
+		Embedded:     isEmbedded(),
+		IsFrame:      isFrame(),
 		Phone:        !isFrame() && matchesMedia(phoneWindow),
 		PrefersDark:  p.prefersDark,
 		StoredRunIDs: savedRunIDs,
 	}
-	visit := navigation.Visit{
-		Run:           readStorage("sessionStorage", tabKey),
-		SavedRuns:     readSavedRuns(nil),
-		Settings:      readStorage("localStorage", settings.Key),
-		ReducedMotion: matchesMedia("(prefers-reduced-motion: reduce)"),
-	}
-	draft := browser.SaveDraft{Text: readStorage("sessionStorage", draftKey), Closed: readStorage("sessionStorage", draftClosedKey) != ""}
-	isEditing := draft.Text != "" && !draft.Closed
-	visit.Fragment = readFragment()
-	visit.Home = !isFrame() && !window.Embedded && !isEditing
-	if entry, isKnown := readHistoryEntry(); isKnown {
-		visit.Fragment = entry.Link
-		visit.ReturnTo(entry.Location)
-	} else if visit.Home && visit.Fragment == "" && navigationType() == "navigate" { // The user has asked for the plain address.
-		visit.Run = ""
-	}
+	visit, draft := readVisit(), readDraft()
 	if visit.Run != "" {
 		visit.RunFailed = readStorage("sessionStorage", openingKey) == visit.Run
 		_ = writeStorage("sessionStorage", openingKey, visit.Run)
 	}
-	sizes := measureFirstScreen()
-	for _, size := range sizes {
+	for _, size := range measureFirstScreen() {
 		p.update(size)
-	}
-	waitMax := listWaitMaxForLink
-	if visit.Fragment == "" || len(sizes) > 0 {
-		waitMax = listWaitMaxForRun
-	}
-	if visit.NeedsLessons() {
-		p.awaitList(web.LessonsIndex, waitMax)
-	}
-	if visit.NeedsQuestions() {
-		p.awaitList(web.QuestionsIndex, waitMax)
-	}
-	if visit.NeedsChallenges() {
-		p.awaitList(web.ChallengesIndex, waitMax)
 	}
 	p.update(app.Start{Window: window, Visit: visit})
 	p.awaitIdle() // The page isn't ready before its link is open.
@@ -88,27 +104,6 @@ func (p *page) start() {
 	})
 	p.on(js.Global(), "pagehide", func(*event) { p.update(app.SaveNow{}) })
 	p.unlockWhileCached()
-}
-
-// The start waits this long for a list of the course. A link opens whenever the list arrives, but a saved run that starts
-// without it is no longer in its lesson. A link whose first screen is shown waits as long as a run, so that the screen stays.
-const (
-	listWaitMaxForLink = 2 * time.Second
-	listWaitMaxForRun  = 20 * time.Second
-)
-
-// awaitList loads a list of the course before the page starts. If that takes long, the page starts without it, and the model
-// asks for it again. Only the main goroutine may call it: blocking in a callback would deadlock.
-func (p *page) awaitList(path string, waitMax time.Duration) {
-	p.awaitsList = true
-	defer func() { p.awaitsList = false }()
-	fetched := make(chan app.FileFetched, 1)
-	p.fetchFile(browser.FetchFile{Path: path}, func(f app.FileFetched) { fetched <- f })
-	select {
-	case f := <-fetched:
-		p.update(f)
-	case <-time.After(waitMax):
-	}
 }
 
 // measureFirstScreen returns the sizes of the regions if the page shows a first screen (web/src/first-screen.js). With

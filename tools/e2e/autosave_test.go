@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -282,4 +283,54 @@ func userAgent(name string) func(*page) {
 func (p *page) duplicate(run string) {
 	p.URL += "#play"
 	p.Preload(p.t, `if (location.host !== "") sessionStorage["glassraft.tab"] ??= `+quoted(p.t, run))
+}
+
+// withoutLocks removes Web Locks, which browsers don't offer on plain HTTP.
+func withoutLocks(p *page) { p.Preload(p.t, `delete Navigator.prototype.locks;`) }
+
+func TestSlowWithoutLocksOnlyTwoTabsMakeACopy(t *testing.T) {
+	t.Parallel()
+	const ownRuns = `Object.keys(localStorage).filter((key) => key.startsWith("glassraft.run."))
+		.filter((key) => (({ lesson, untouched }) => !lesson && !untouched)(JSON.parse(localStorage[key]))).sort()`
+	p := startPageAt(t, nil, "#play", reducedMotion, withoutLocks, viewport(1280, 720))
+	save := func(p *page) { evaluate[any](p, `dispatchEvent(new Event("pagehide"))`) }
+	for i := range 8 {
+		p.callText("load", threeNodes)
+		p.call(fmt.Sprintf("step(%d)", 10+i))
+		save(p)
+	}
+	eight := evaluate[[]string](p, ownRuns)
+	require.Len(t, eight, 8)
+	for i := range 10 {
+		was := p.position()
+		switch i % 3 {
+		case 0:
+			evaluate[any](p, `addEventListener("unload", () => {})`) // This keeps the page out of the browser's cache.
+			p.Navigate(t, p.URL+"questions.html")
+			p.leaveBy("history.back()")
+			p.WaitReady(t)
+		case 1: // Back, if the page is in that cache
+			evaluate[any](p, `["pagehide", "pageshow"].map((name) => dispatchEvent(new PageTransitionEvent(name, { persisted: true })))`)
+		case 2:
+			p.openFromPath("a-write")
+			p.press("lessons")
+			p.press("free-play")
+		}
+		p.waitForRun(was, "#play")
+		p.call("step(1)")
+		save(p)
+		require.NotContains(t, evaluate[string](p, query(".notices")+".textContent"), "tab")
+	}
+	require.Equal(t, eight, evaluate[[]string](p, ownRuns))
+
+	id := evaluate[string](p, `sessionStorage["glassraft.tab"]`)
+	q := p.openSibling(reducedMotion, withoutLocks, func(q *page) { q.duplicate(id) })
+	q.callText("do", "crash 1")
+	save(q)
+	p.WaitUntil(t, "JSON.parse(localStorage["+quoted(t, "glassraft.run."+id)+"]).total > glassraft.frame().total")
+	p.callText("do", "crash 2")
+	first, second := p.position(), q.position()
+	p.reload()
+	q.reload()
+	require.Equal(t, []position{first, second}, []position{p.position(), q.position()})
 }

@@ -43,7 +43,6 @@ func (p *page) inFrame(i int, expression string) string {
 	p.WaitUntil(p.t, fmt.Sprintf(`typeof inner === "function" && inner(%d)?.glassraft?.ready !== undefined`, i))
 	api := fmt.Sprintf("inner(%d).glassraft", i)
 	evaluate[any](p, api+".ready")
-	p.waitForLink(api)
 	return evaluate[string](p, fmt.Sprintf(`((g) => String(%s))(%s)`, expression, api))
 }
 
@@ -104,4 +103,17 @@ func TestAPlayerReturnsToTheStepInItsAddress(t *testing.T) {
 	p.WaitUntil(t, "player.place?.step === 2")
 	evaluate[any](p, `player.setAttribute("step", 1)`)
 	p.WaitUntil(t, "player.place.step === 1")
+}
+
+func TestSlowAFrameWithPlayOpensNoOtherFramesRun(t *testing.T) {
+	t.Parallel()
+	p := openWeeks(t, iframeOf("#play"), iframeOf("#play"))
+	const crashes = `g.script().match(/^crash .*/gm)`
+	p.inFrame(0, `g.do("crash 1")`)
+	p.leaveBy("document.links[0].click()")
+	p.inFrame(0, "g.version")
+	p.waitForLayout()
+	require.Equal(t, "null", p.inFrame(0, crashes))
+	p.leaveBy("history.back()")
+	require.Equal(t, "crash 1", p.inFrame(0, crashes))
 }

@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -149,18 +148,4 @@ func TestSlowALinkToAStepThatIsGoneSaysSo(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, "prevote.9", 1280, 720)
 	p.waitText("banner-text", "This lesson has changed since the link was made. This is its nearest step.")
-}
-
-func TestSlowAReloadWaitsForALateCourse(t *testing.T) {
-	t.Parallel()
-	list, err := json.Marshal(web.Lessons())
-	require.NoError(t, err)
-	late := func(w http.ResponseWriter, _ *http.Request) {
-		time.Sleep(5 * time.Second) // longer than the start waits for a link
-		_, _ = w.Write(list)
-	}
-	p := startPageAt(t, e2e.Overrides{"/" + web.LessonsIndex: late}, "#lesson.first-election.3", reducedMotion)
-	p.waitText("lesson-step", "step 3 of ")
-	p.reload()
-	require.Equal(t, 3, evaluate[int](p, "glassraft.lesson()?.step ?? 0"))
 }

@@ -50,17 +50,9 @@ func startPageAt(t testing.TB, overrides e2e.Overrides, suffix string, before ..
 	t.Cleanup(p.requireHealthy)
 	p.WaitReady(t)
 	if strings.Contains(suffix, "#") {
-		p.waitForLink("glassraft")
 		p.waitForFrames(0)
 	}
 	return p
-}
-
-// waitForLink waits until a ready page has loaded the lesson or challenge of its link, if it has one. If the course takes
-// long to arrive, the page is ready before that. api is JavaScript for the page's API.
-func (p *page) waitForLink(api string) {
-	p.t.Helper()
-	p.WaitUntil(p.t, fmt.Sprintf(`%[1]s.lesson()?.steps !== 0 && %[1]s.challenge()?.code !== ""`, api))
 }
 
 // startPage opens the page at its own address, from the unmodified site. Otherwise it works like startPageAt.

@@ -110,7 +110,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"quiz-choose", "quiz-ask", "quiz-next", "quiz-back", "quiz-round", "quiz-again", "quiz-run", "quiz-source",
 		"message-next", "move-list",
 		"close", "select-client", "select-snapshot", "browse-logs", "deselect", "mend",
-		"home", "tour", "play-left", "go-to-arrow", "lose-arrow", "diagram-legend",
+		"home", "tour", "reload-link", "play-left", "go-to-arrow", "lose-arrow", "diagram-legend",
 		"open-kept", "forget-kept", "save-refused", "start-anew", "dismiss", "copy-link",
 		"grade-choose", "grade-against", "grade-own", "grade-link", "grade-open", "grade-save", "grade-clear",
 		"grade-set", "grade-save-book", "grade-name-column", "grade-id-column", "grade-encoding",

@@ -5,10 +5,7 @@
  * except that step keeps the steps before the error. Only `ready` exists before the program has started.
  */
 interface Glassraft {
-  /**
-   * Resolves when the API is complete and the first picture is drawn, and rejects if the page cannot start. A link's lesson or
-   * challenge may still be loading then: lesson() and challenge() tell.
-   */
+  /** Resolves when the API is complete and the page has opened and drawn its link. It rejects if the page cannot start. */
   ready: Promise<void>;
   version: string;
   /** Replaces the run with that of a script, and goes to its end. A challenge opens at its start, and a result after its moves. */

@@ -108,7 +108,7 @@ globalThis.glassraftHost = createHost((saveForReload) => {
   setSaveForReload(saveForReload);
   hideProgress();
   resolveReady();
-});
+}, fail);
 
 if (isSingleFile) { // It needs no network anyway, and can't be installed.
   globalThis.fetch = fetchInline;

@@ -48,26 +48,13 @@ const calls = {
   pause: () => glassraft.pause(),
 };
 
-// Resolves when the lesson or challenge has loaded or has failed to load. On a slow connection, the page is ready before that.
-const lessonLoaded = glassraft.ready.then(() => /** @type {Promise<void>} */ (new Promise((resolve) => {
-  const resolveIfLoaded = () => {
-    if (glassraft.lesson()?.steps !== 0 && glassraft.challenge()?.code !== "") {
-      resolve();
-    }
-  };
-  glassraft.on("lesson", resolveIfLoaded);
-  glassraft.on("challenge", resolveIfLoaded);
-  resolveIfLoaded();
-})));
-lessonLoaded.catch(() => {}); // Outside a frame, nothing else waits for it.
-
 /**
  * @param {number} id
  * @param {string} call
  */
 const handleCall = async (id, call) => {
   try {
-    await lessonLoaded;
+    await glassraft.ready;
     if (!Object.hasOwn(calls, call)) {
       throw new Error(`unknown call ${JSON.stringify(call.slice(0, 20))} (legal: ${Object.keys(calls).join(", ")})`);
     }
@@ -101,7 +88,7 @@ const connectToParent = () => {
   const sendLoading = () => send({ event: "loading" });
   sendLoading();
   const keepAlive = setInterval(sendLoading, 3_000);
-  lessonLoaded.then(
+  glassraft.ready.then(
     () => {
       clearInterval(keepAlive);
       const challenge = glassraft.challenge()?.name;

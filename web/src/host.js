@@ -56,9 +56,11 @@ const openLicences = () => {
 /**
  * @param {(saveForReload: () => boolean) => void} started is called once, when the page's API is complete and the first frame is
  *   drawn
+ * @param {(sentence: string) => void} fail is called instead if the page cannot start
  */
-export const createHost = (started) => ({
+export const createHost = (started, fail) => ({
   applyPatch: applyProgramPatch,
+  fail,
   forgetResults,
   gradeFiles,
   hasTaskProgram,

@@ -29,7 +29,6 @@ func inPage(steps string) string {
 		const until = async (so, what) => {
 			for (const end = performance.now() + 120_000; !so(); await picture()) if (performance.now() > end) throw new Error("timed out waiting for " + what);
 		};
-		await until(() => glassraft.lesson()?.steps !== 0 && glassraft.challenge()?.code !== "", "the link's lesson or challenge");
 		await picture();
 		const id = (name) => document.querySelector('[data-testid="' + name + '"]');
 		const seen = (name, text = "") => until(() => id(name)?.checkVisibility() && id(name).textContent.includes(text), name + " with " + text);

@@ -16,6 +16,9 @@ import (
 
 // Model saves the current run. Until the page has started in a browser, it saves nothing.
 type Model struct {
+	// View returns the chosen view of free play, which is saved with the run.
+	View func() string
+
 	id      string // the ID of the current run
 	idCount int    // the number of run IDs that this tab has generated
 	leftID  string // the ID of the user's own run that this tab has left last
@@ -27,9 +30,10 @@ type Model struct {
 	saver *script.Saver // serialises the current history incrementally; nil before the first save
 	saves int           // the number of calls of Bytes, so that OnRollback can detect a stale saver
 
-	saved      State // the state that was last written
-	savedKind  kind  // what the run held then
-	unattended State // the latest state that the run reached without user input
+	saved      State  // the state that was last written
+	savedKind  kind   // what the run held then
+	savedView  string // its view then; this is no part of State, because choosing a view doesn't touch the run
+	unattended State  // the latest state that the run reached without user input
 	untouched  bool
 	isExample  bool // moving through the run doesn't touch it; only a new event does
 
@@ -59,7 +63,7 @@ type Model struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(session *session.Model, window *browser.Window, notices *notice.Model, dialogs *dialog.Model) Model {
-	return Model{session: session, window: window, notices: notices, dialogs: dialogs}
+	return Model{View: func() string { return "" }, session: session, window: window, notices: notices, dialogs: dialogs}
 }
 
 // A growing run is written at most once per intervalMinMs. Writing may use at most the fraction timeShareMax of real time: if a
@@ -150,7 +154,9 @@ func (m *Model) StartUntouchedRun() {
 }
 
 // MarkUntouched records that the user has not done anything in the run yet.
-func (m *Model) MarkUntouched() { m.untouched, m.saved, m.unattended = true, m.State(), m.State() }
+func (m *Model) MarkUntouched() {
+	m.untouched, m.saved, m.savedView, m.unattended = true, m.State(), m.view(), m.State()
+}
 
 // MarkExample records that the user only looks at the run. Until it gets a new event, it takes no saved run's place.
 func (m *Model) MarkExample() {
@@ -178,7 +184,18 @@ func (m *Model) isUntouched() bool {
 }
 
 // isDirty reports whether the run has changed since it was written, and can be written now.
-func (m *Model) isDirty() bool { return m.CanSave() && !m.needsRoom && m.saved != m.State() }
+func (m *Model) isDirty() bool {
+	hasChanged := m.saved != m.State() || m.savedView != m.view()
+	return m.CanSave() && !m.needsRoom && hasChanged
+}
+
+// view returns the view to save with the run. Lessons and challenges have none.
+func (m *Model) view() string {
+	if at := m.session.RunMode().Bookmark(); at.Link != "" || at.Attempt != nil {
+		return ""
+	}
+	return m.View()
+}
 
 // DueIn returns the real time until Flush should be called, in milliseconds. It returns false if there is nothing to
 // save. That includes the introduction, which the user can replay.
@@ -227,13 +244,13 @@ func (m *Model) Save() {
 	if !m.locked {
 		m.window.Send(browser.LockRun{ID: m.id})
 	}
-	k := record.summary().kind()
+	k := record.Summary().kind()
 	if !m.locked || k != m.savedKind {
 		m.window.Send(browser.ListRuns{}) // OnListed deletes old runs if there are too many.
 	}
 	m.locked, m.claimed, m.savedKind, m.size = true, false, k, len(value)
 	m.window.Send(browser.StoreRun{ID: m.id, Value: string(value)})
-	m.saved, m.savedMs = m.State(), m.writeStartMs
+	m.saved, m.savedView, m.savedMs = m.State(), record.View, m.writeStartMs
 }
 
 // record describes the current run, without its events.
@@ -242,6 +259,7 @@ func (m *Model) record() Record {
 	record := Record{
 		Version: recordVersion, Written: m.window.Now(), Event: h.Depth(h.At()), Total: len(h.Line()), End: m.State().end,
 		Title: m.title, Untouched: m.isUntouched(), Lesson: lesson.Link, Attempt: lesson.Attempt, Faults: m.session.HasRandomFaults(),
+		View: m.view(),
 	}
 	if lesson.Link != "" {
 		record.OwnEvents, record.Title, record.Option = lesson.OwnEvents, lesson.Title, lesson.Option
@@ -251,7 +269,7 @@ func (m *Model) record() Record {
 }
 
 // Current describes the current run, whether it is saved or not. The summary has no ID.
-func (m *Model) Current() Summary { return m.record().summary() }
+func (m *Model) Current() Summary { return m.record().Summary() }
 
 // OnStored handles the result of a write.
 func (m *Model) OnStored(id string, problem Problem) {

@@ -34,7 +34,8 @@ type Summary struct {
 	size      int  // size in bytes of the run's value in the storage
 }
 
-func (r Record) summary() Summary {
+// Summary describes the run. The summary has no ID.
+func (r Record) Summary() Summary {
 	return Summary{
 		Title:     r.Title,
 		Written:   r.Written,
@@ -47,6 +48,9 @@ func (r Record) summary() Summary {
 		ownEvents: r.OwnEvents,
 	}
 }
+
+// HoldsWork reports whether the user would miss the run. A lesson that was only read keeps its place without it.
+func (r Summary) HoldsWork() bool { return r.kind().isWork() }
 
 // Runs returns the saved runs, newest first.
 func (m *Model) Runs() []Summary {
@@ -78,7 +82,7 @@ func (m *Model) setEntries(entries []Entry) {
 		if err != nil {
 			continue
 		}
-		r := record.summary()
+		r := record.Summary()
 		r.ID, r.Open, r.size = e.ID, e.Open && !m.isCurrent(e.ID), len(e.Value)
 		m.list = append(m.list, r)
 	}
@@ -104,7 +108,7 @@ func (m *Model) OwnRuns() (ids []string) {
 	written := map[string]int64{}
 	for _, id := range m.window.StoredRunIDs() {
 		record, err := Entry{Value: m.window.Read(KeyPrefix + id)}.Read()
-		if err == nil && record.summary().kind() == ownRun && !m.isCurrent(id) {
+		if err == nil && record.Summary().kind() == ownRun && !m.isCurrent(id) {
 			ids, written[id] = append(ids, id), record.Written
 		}
 	}

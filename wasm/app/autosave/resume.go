@@ -21,8 +21,8 @@ func (m *Model) Resume(e Entry, record Record, lock Lock) {
 		m.Save()
 		return
 	}
-	m.id, m.seen, m.saved, m.savedKind = e.ID, e.Value, m.State(), record.summary().kind()
-	m.saved.faults = record.Faults
+	m.id, m.seen, m.saved, m.savedKind = e.ID, e.Value, m.State(), record.Summary().kind()
+	m.saved.faults, m.savedView = record.Faults, record.View
 	if lock == LockHeld {
 		m.keepLock()
 		return

@@ -42,6 +42,8 @@ type Record struct {
 	Untouched bool `json:"untouched,omitempty"`
 	// Faults means that random faults were on. They end when the run is opened again.
 	Faults bool `json:"faults,omitempty"`
+	// View is the chosen view of free play; "" for Nodes.
+	View string `json:"view,omitempty"`
 	// Lesson is a link to the lesson's current step; "" if there was no lesson. OwnEvents means
 	// that the run also has events that are not from the lesson.
 	Lesson    string `json:"lesson,omitempty"`

@@ -15,6 +15,8 @@ type Window struct {
 	HasKeyboard bool
 	// Embedded means that the page is embed.html, as on a slide.
 	Embedded bool
+	// IsFrame means that the page is in an iframe.
+	IsFrame bool
 	// Phone means that the window had the size of a phone, upright or sideways, when the page started, and is not a frame.
 	Phone bool
 	// Stored returns what the browser's storage holds under a key at this moment; another tab may have written it. It may be nil.

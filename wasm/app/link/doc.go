@@ -2,7 +2,7 @@
 // after the #, and unpacks it. It does not interpret what it packs.
 //
 // A link to a run is "run2.", the number of characters that follow, a full stop, and the run in URL-safe base64. The run is in
-// its short form (script.SaveShort), which contains a checksum and the current event.
+// its short form (script.SaveShort), which contains a checksum and the current event. A full stop and the name of a view may follow.
 //
 // A link to a lesson outside the course is "lesson1.", the step, a full stop, and the lesson's
 // text: compressed, after a checksum, and with the number of its characters, as in a link to a run.

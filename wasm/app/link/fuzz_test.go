@@ -19,6 +19,7 @@ func FuzzUnwrap(f *testing.F) {
 	require.NoError(f, err)
 	f.Add(result)
 	f.Add(run)
+	f.Add(link.WithView(run, "storage"))
 	f.Add("run1." + run[len("run2."):])
 	f.Add(lesson.At(2))
 	f.Add("lesson1.%32." + lesson.At(1)[len("lesson1.1."):] + "). ")
@@ -31,7 +32,9 @@ func FuzzUnwrap(f *testing.F) {
 			back, err := link.Unwrap(again)
 			require.NoError(t, err)
 			require.Equal(t, saved, back[:len(saved)])
+			require.Equal(t, link.View(fragment), link.View(link.WithView(again, link.View(fragment))))
 		}
+		link.View(fragment) // It must not panic on a broken link either.
 		if text, err := link.UnwrapResult(fragment); err != nil {
 			require.ErrorIs(t, err, link.ErrBroken)
 		} else if again, err := link.WrapResult(text); err == nil {

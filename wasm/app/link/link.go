@@ -59,6 +59,26 @@ func Unwrap(fragment string) ([]byte, error) {
 	return decodeWithLength(rest)
 }
 
+// WithView appends the name of a view to the fragment of a link to a run, unless the name is "".
+func WithView(fragment, view string) string {
+	if view == "" {
+		return fragment
+	}
+	return fragment + "." + view
+}
+
+// View returns the name that WithView has appended to a link to a run, or "".
+func View(fragment string) string {
+	_, rest := normalise(fragment)
+	length, data, _ := strings.Cut(rest, ".")
+	data = strings.ReplaceAll(data, ".", "")
+	n, err := strconv.ParseUint(length, 10, 31)
+	if err != nil || uint64(len(data)) < n {
+		return ""
+	}
+	return data[n:]
+}
+
 // checkLength returns an error if a fragment is longer than readLengthMax.
 func checkLength(fragment string) error {
 	if len(fragment) > readLengthMax {

@@ -45,7 +45,7 @@ func (p *coursePage) Key(key string) (action.Invocation, bool) {
 // courseActions are the actions that leave the course page open. Some of them open another run later, which closes it.
 var courseActions = []action.ID{
 	action.ListLessons, action.ToggleChapter, action.ReplaceQuery, action.OpenAnswer, action.OpenQuestions,
-	action.OpenLesson, action.OpenFirstLesson, action.Challenges, action.OpenChallenge, action.ShowEnding,
+	action.OpenLesson, action.OpenFirstLesson, action.ReloadLink, action.Challenges, action.OpenChallenge, action.ShowEnding,
 	action.ListScripts, action.OpenScript, action.OpenFile, action.OpenLogs,
 	action.GradeResults, action.ChooseGradeFiles, action.GradeAgainst, action.SaveGrades, action.ClearGrades,
 	action.ListSavedRuns, action.OpenSavedRun, action.DeleteSavedRun, action.SaveRefusedRun,

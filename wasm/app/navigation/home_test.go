@@ -1,7 +1,6 @@
 package navigation_test
 
 import (
-	"cmp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -41,7 +40,7 @@ func TestHomeLosesNothing(t *testing.T) {
 	}{
 		"a lesson": {"lesson.first-election.3", func(x *pagetest.Tab) { x.Act(action.LessonNext) }, "You were in “The first election”, step 4 of 13."},
 		"a branch": {"lesson.first-election.3", func(x *pagetest.Tab) { x.Act(action.Crash, "1") }, "You were in “The first election”, step 3 of 13."},
-		"a run":    {"", func(x *pagetest.Tab) { require.NoError(t, x.Forward(30)) }, ""},
+		"a run":    {"", func(x *pagetest.Tab) { require.NoError(t, x.Forward(30)) }, "You were in free play."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -50,7 +49,7 @@ func TestHomeLosesNothing(t *testing.T) {
 			hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 			x.Act(action.GoHome)
 			require.True(t, x.Intro.IsOpen())
-			require.Equal(t, cmp.Or(row.want, "A run of "+pagetest.EventCount(total)+" from just now is kept."), x.Notices.Current.Text)
+			require.Equal(t, row.want, x.Notices.Current.Text)
 			back := x.Notices.Current.Buttons[0].Act
 			x.Act(back.ID, back.Arg)
 			x.Same(hash, event, total)

@@ -48,10 +48,13 @@ func (m *Model) Location() Location {
 	return at
 }
 
-// IsLoading reports whether the page waits for a list or a saved run, so that Location is about to change.
+// IsLoading reports whether the page waits for a list or a saved run, or for the user to reload a link. The address then shows
+// where the page is going, and not its Location.
 func (m *Model) IsLoading() bool {
 	awaitsRun := m.destination != nil || len(m.playCandidates) > 0
-	return awaitsRun || m.course.PendingName() != "" || m.course.PendingChallenge() != ""
+	awaitsList := m.course.PendingName() != "" || m.course.PendingChallenge() != ""
+	awaitsReload := m.link.failedAt != nil && *m.link.failedAt == m.Location()
+	return awaitsRun || awaitsList || awaitsReload
 }
 
 // link returns the fragment that opens a location without its run, or "".
@@ -105,8 +108,11 @@ func (m *Model) Return(at Location) error {
 
 // stopLoading forgets where the page was going, because the user has chosen another place.
 func (m *Model) stopLoading() {
-	m.destination, m.playCandidates = nil, nil
+	m.destination, m.playCandidates, m.link = nil, nil, waitingLink{}
 	m.course.CancelPending()
+	if m.notices.Current.Text == linkIsLoading {
+		m.notices.Dismiss()
+	}
 }
 
 // OnReturned opens the run that Return or Play has asked for, unless the user has gone elsewhere since.

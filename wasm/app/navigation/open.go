@@ -2,13 +2,11 @@ package navigation
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/script"
-	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
@@ -17,7 +15,6 @@ import (
 	"glassraft/wasm/mode/course"
 	"glassraft/wasm/mode/lesson/intro"
 	"glassraft/wasm/mode/lesson/player"
-	"glassraft/web"
 )
 
 // OpenFile opens a saved run, or a script, which then plays from its beginning. The run gets the file's name.
@@ -75,6 +72,9 @@ func (m *Model) OpenLink(fragment string) error {
 	}
 	m.CloseCourse()
 	previous := m.autosave.SaveIfTouched()
+	if !m.autosave.Current().HoldsWork() {
+		previous = ""
+	}
 	err := m.openLink(fragment, previous)
 	if err != nil {
 		m.notices.RemoveButtons() // No button needs to lead back: the previous run is still open.
@@ -107,7 +107,7 @@ func (m *Model) openLink(fragment, previous string) error {
 	case intro.Link:
 		return m.goHome()
 	case PlayLink:
-		return m.goToFreePlay()
+		return m.openPlayLink()
 	}
 	err := m.atomically(func() error {
 		if name, is := course.ParseChallengeLink(fragment); is {
@@ -128,7 +128,8 @@ func (m *Model) openLink(fragment, previous string) error {
 	case err != nil:
 		m.notices.ShowError(err, openButton("Open the last run", previous))
 	case m.course.PendingName() != "" || m.course.PendingChallenge() != "":
-		m.runBeforeLink = previous // finishPending calls finishLink once the list has loaded.
+		m.link = waitingLink{fragment: fragment, previous: previous} // finishPending goes on once the list has loaded.
+		m.notices.Pin(linkIsLoading)
 	default:
 		m.finishLink(previous)
 	}
@@ -144,41 +145,6 @@ func (m *Model) finishLink(previous string) {
 		m.showRunNotice(text, openButton("Open that one", previous))
 	}
 	m.autosave.Save()
-}
-
-// OpenFetched handles a file of the site: a script to open, or an index. Once an index is there, it opens any
-// pending lesson or challenge.
-func (m *Model) OpenFetched(f course.File) error {
-	if m.course.Store(f) {
-		if m.destination != nil && f.Path == web.LessonsIndex {
-			m.window.Send(browser.ReturnToRun{ID: m.destination.Run})
-		}
-		return transaction.NoRollback(cmp.Or(m.openPendingLesson(), m.openPendingChallenge()))
-	}
-	return m.lessons.OpenFetched(f)
-}
-
-// openPendingLesson opens the lesson that the user asked for before the lessons were loaded, if there is one.
-func (m *Model) openPendingLesson() error {
-	place, err := m.course.TakePending()
-	if place == nil {
-		return nil
-	}
-	if err == nil {
-		err = m.atomically(func() error { return m.lessons.OpenAt(*place) })
-	}
-	return m.finishPending(place.Link, err)
-}
-
-// finishPending finishes a link whose lesson or challenge had to wait for its list. It returns err, the result of opening that.
-func (m *Model) finishPending(isLink bool, err error) error {
-	switch {
-	case err != nil && isLink:
-		m.notices.ShowError(err)
-	case isLink:
-		m.finishLink(m.runBeforeLink)
-	}
-	return err
 }
 
 // LoadFragment replaces the run by the run or lesson in a link. It returns link.ErrBroken if
@@ -202,7 +168,10 @@ func (m *Model) LoadFragment(fragment string) error {
 	}
 	_, err = m.showLoaded(script.LoadShortWatched(saved, session.NewObserver, m.lessons.Watch))
 	switch {
-	case err == nil, errors.Is(err, player.ErrStopped):
+	case err == nil:
+		m.RestoreView(link.View(fragment))
+		return nil
+	case errors.Is(err, player.ErrStopped):
 		return err
 	case errors.Is(err, errDivergesAtFirstEvent):
 		return say.Error("{name}: {value}", link.ErrBroken, err)

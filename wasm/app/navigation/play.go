@@ -20,7 +20,18 @@ type leftCluster struct {
 
 // goToFreePlay leaves the introduction, a lesson, a challenge or an untouched cluster, and returns to the user's own run.
 // A user without a run gets a fresh cluster. Elsewhere it keeps the run.
-func (m *Model) goToFreePlay() error {
+func (m *Model) goToFreePlay() error { return m.playOneOf(m.autosave.OwnRuns()) }
+
+// openPlayLink is like goToFreePlay. But a frame opens no saved run, because that may be another frame's work.
+func (m *Model) openPlayLink() error {
+	if m.window.IsFrame {
+		return m.playOneOf(nil)
+	}
+	return m.goToFreePlay()
+}
+
+// playOneOf implements goToFreePlay. own has the IDs of the saved runs that it may return to, the best first.
+func (m *Model) playOneOf(own []string) error {
 	m.stopLoading()
 	isAuthor := m.lessons.IsEditing()
 	if err := m.showRun(); err != nil { // The logs may cover a lesson.
@@ -28,7 +39,6 @@ func (m *Model) goToFreePlay() error {
 	}
 	inLesson := m.session.InMode(session.ModeLesson)
 	isGuided := inLesson || m.challenges.IsOpen() || m.intro.IsOpen()
-	own := m.autosave.OwnRuns()
 	leaves := isGuided || len(own) > 0 && m.autosave.Current().Untouched
 	if !leaves && m.hasUnusedLargeCluster() {
 		return m.startOver(m.freshNodes())

@@ -54,13 +54,13 @@ func (m *Model) offerRun(r autosave.Summary) {
 		m.showRunNotice(say.Fill("You were in the challenge “{title}”.", r.Title), openButton("Continue", r.ID))
 		return
 	}
+	if r.Lesson == "" && m.intro.IsOpen() {
+		m.showRunNotice("You were in free play.", openButton("Continue", r.ID))
+		return
+	}
 	if r.Lesson == "" {
 		text := say.Count(r.Total, "A run of {n} event from {ago} is kept.", "A run of {n} events from {ago} is kept.", m.autosave.FormatAge(r.Written))
-		if m.intro.IsOpen() {
-			m.showRunNotice(text, openButton("Continue", r.ID))
-		} else {
-			m.showRunNotice(text, openButton("Open it", r.ID), deleteButton(r.ID))
-		}
+		m.showRunNotice(text, openButton("Open it", r.ID), deleteButton(r.ID))
 		return
 	}
 	m.course.FetchLessons(m.window)
@@ -131,6 +131,9 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 	if err != nil {
 		m.showRefusal(e.ID, record.Run, err)
 		return
+	}
+	if isFreePlay(record) {
+		m.RestoreView(record.View)
 	}
 	if divergence != nil { // The saved run stays complete, and the part that this release can open becomes another run.
 		m.autosave.Resume(e, record, autosave.LockRefused)

@@ -18,14 +18,13 @@ type Visit struct {
 	ReducedMotion bool             // the system prefers reduced motion
 }
 
-// NeedsLessons reports whether the page starts on the course page or in one of its lessons. If so, it is best to load the
-// lessons first.
+// NeedsLessons reports whether the page starts on the course page or in one of its lessons.
 func (v Visit) NeedsLessons() bool {
 	if course.IsLink(v.Fragment) || course.ParseView(v.Fragment) != "" || v.NeedsQuestions() {
 		return true
 	}
-	record, err := v.lastRun().Read()
-	return err == nil && course.IsLink(record.Lesson) && record.KnowsLessonEvents()
+	record := v.resumedRun()
+	return course.IsLink(record.Lesson) && record.KnowsLessonEvents()
 }
 
 // NeedsQuestions reports whether the page starts with the answer to a question.
@@ -39,8 +38,18 @@ func (v Visit) NeedsChallenges() bool {
 	if _, is := course.ParseChallengeLink(v.Fragment); is || course.ParseView(v.Fragment) == course.ViewChallenges {
 		return true
 	}
+	attempt := v.resumedRun().Attempt
+	return attempt != nil && attempt.Name != ""
+}
+
+// resumedRun returns the run that this tab had, or the zero value if there is none or a link replaces it.
+func (v Visit) resumedRun() autosave.Record {
 	record, err := v.lastRun().Read()
-	return err == nil && record.Attempt != nil && record.Attempt.Name != ""
+	isReplaced := v.Fragment != "" && course.ParseView(v.Fragment) == "" && !opensDialog(v.Fragment)
+	if err != nil || isReplaced {
+		return autosave.Record{}
+	}
+	return record
 }
 
 // lastRun returns the run that this tab had, or the zero value.
@@ -92,10 +101,10 @@ func (m *Model) startRun(v Visit) error {
 	switch {
 	case v.Fragment == PlayLink:
 		m.session.Autoplay()
-		return m.goToFreePlay()
+		return m.openPlayLink()
 	case v.Fragment != "":
 		previous := ""
-		if record, err := last.Read(); err == nil && !record.Untouched {
+		if record, err := last.Read(); err == nil && record.Summary().HoldsWork() {
 			previous = v.Run
 		}
 		if err := m.openLink(v.Fragment, previous); err == nil {

@@ -21,6 +21,8 @@ type Model struct {
 	ChallengeLink func() string
 	// OpenDraft, unless it is nil, opens the lesson or challenge in the editor if there is one, so that the dialog shares that.
 	OpenDraft func() error
+	// View returns the view of free play that a link names, or "".
+	View func() string
 
 	session  *session.Model
 	lessons  *lesson.Model
@@ -38,6 +40,8 @@ func New(
 	window *browser.Window,
 ) Model {
 	return Model{
+		View: func() string { return "" },
+
 		session: session, lessons: lessons, autosave: autosave, dialogs: dialogs, window: window,
 	}
 }
@@ -107,7 +111,13 @@ func embedCode(address string) string {
 }
 
 // Fragment returns the fragment of a link to the run. It returns link.ErrRunTooLong if the run is too long.
-func (m *Model) Fragment() (string, error) { return link.Wrap(script.SaveShort(m.session.History())) }
+func (m *Model) Fragment() (string, error) {
+	fragment, err := link.Wrap(script.SaveShort(m.session.History()))
+	if err != nil || !m.session.InMode(session.ModeFreePlay) {
+		return fragment, err
+	}
+	return link.WithView(fragment, m.View()), nil
+}
 
 // open opens the dialog and copies the link.
 func (m *Model) open() error {

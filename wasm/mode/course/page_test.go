@@ -148,6 +148,9 @@ func TestLinkToAStepThatALessonHasNot(t *testing.T) {
 
 	// on a page that is already open, and on one that has not loaded the lessons yet
 	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + name + ".0"}))
+	require.Equal(t, notice.Notice{Text: "This lesson has no step “0”. This is its first one."}, m.Notices.Current, "a lesson keeps its own place")
+	require.NoError(t, m.Do("crash 1"))
+	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + name + ".0"}))
 	require.Equal(t, "This lesson has no step “0”. This is its first one. This run came from a link. Your earlier run is saved.", m.Notices.Current.Text)
 	require.Len(t, m.Notices.Current.Buttons, 1)
 	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + name + ".1"}))

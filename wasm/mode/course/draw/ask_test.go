@@ -70,7 +70,8 @@ func TestALinkToAQuestionShowsItsAnswerUntilTheReaderGoesOn(t *testing.T) {
 	}
 	for failure, want := range map[string]string{"": "no lesson here answers its question", "offline": "could not be loaded: offline"} {
 		m := pagetest.StartedWith(t, "", "ask.unknown")
-		require.Error(t, m.Update(app.FileFetched{Path: web.QuestionsIndex, Content: list, Error: failure}))
+		err := m.Update(app.FileFetched{Path: web.QuestionsIndex, Content: list, Error: failure})
+		require.Equal(t, failure == "", err != nil, "a failed download is reported once, in the notice")
 		require.Contains(t, m.Notices.Current.Text, want)
 	}
 }

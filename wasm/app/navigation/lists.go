@@ -1,0 +1,94 @@
+package navigation
+
+import (
+	"cmp"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/mode/course"
+	"glassraft/web"
+)
+
+// Links to the course need its lists of lessons, questions or challenges. The page loads them before it starts (see MissingList).
+// A link that is opened in a running page waits for them here.
+
+// waitingLink is a link whose list is on its way, or has failed to load.
+type waitingLink struct {
+	fragment string
+	previous string    // the ID of the run that was open before; "" if there is none to offer
+	failedAt *Location // where the user was when the list failed; the address keeps the link for as long as they stay there
+}
+
+const linkIsLoading say.Text = "The link will open as soon as the course has loaded."
+
+// MissingList returns the path of a list that a visit needs and the page doesn't have, or "". It also returns an error if that
+// list has failed to load.
+func (m *Model) MissingList(v Visit) (path string, err error) {
+	var failure string
+	switch c := m.course; {
+	case v.NeedsLessons() && len(c.Lessons) == 0:
+		path, failure = web.LessonsIndex, c.Error
+	case v.NeedsQuestions() && len(c.Questions) == 0:
+		path, failure = web.QuestionsIndex, c.QuestionsError
+	case v.NeedsChallenges() && len(c.Challenges) == 0:
+		path, failure = web.ChallengesIndex, c.ChallengesError
+	}
+	if failure != "" {
+		err = say.Error("the course could not be loaded: {reason}", failure)
+	}
+	return path, err
+}
+
+// OpenFetched handles a file of the site: a script to open, or an index. Once an index is there, it opens any
+// pending lesson or challenge.
+func (m *Model) OpenFetched(f course.File) error {
+	if !m.course.Store(f) {
+		return m.lessons.OpenFetched(f)
+	}
+	if at := m.destination; at != nil && f.Path == web.LessonsIndex && !m.offerReload(at.Fragment) {
+		m.window.Send(browser.ReturnToRun{ID: at.Run})
+	}
+	return transaction.NoRollback(cmp.Or(m.openPendingLesson(), m.openPendingChallenge()))
+}
+
+// openPendingLesson opens the lesson that the user asked for before the lessons were loaded, if there is one.
+func (m *Model) openPendingLesson() error {
+	place, err := m.course.TakePending()
+	if place == nil {
+		return nil
+	}
+	if err == nil {
+		err = m.atomically(func() error { return m.lessons.OpenAt(*place) })
+	}
+	return m.finishPending(place.Link, err)
+}
+
+// finishPending finishes a link whose lesson or challenge had to wait for its list. err is the result of opening that, and is
+// returned unless a notice offers to try again.
+func (m *Model) finishPending(isLink bool, err error) error {
+	switch {
+	case !isLink:
+	case err == nil:
+		m.finishLink(m.link.previous)
+	case m.offerReload(m.link.fragment):
+		return nil
+	default:
+		m.notices.ShowError(err)
+	}
+	return err
+}
+
+// offerReload reports whether a list that a link needs has failed to load. If so, it shows a notice that tries again.
+func (m *Model) offerReload(fragment string) bool {
+	_, err := m.MissingList(Visit{Fragment: fragment})
+	if err == nil {
+		return false
+	}
+	here := m.Location()
+	m.destination, m.link = nil, waitingLink{fragment: fragment, failedAt: &here}
+	m.notices.ShowError(err, notice.NewButton("Reload", action.ReloadLink, ""))
+	return true
+}
