@@ -167,13 +167,21 @@ func TestSlowPageStartsWithoutItsPreloader(t *testing.T) {
 // Without boot.js, no script can notice the failure, so after a while the style sheet shows what to do.
 func TestSlowPageWithoutItsLoader(t *testing.T) {
 	t.Parallel()
-	tab := open(t, e2e.Overrides{"/boot.js": http.NotFound})
-	const visible = `.checkVisibility({ visibilityProperty: true })`
-	e2e.Evaluate[any](t, tab, `document.getAnimations().forEach((animation) => { animation.pause(); animation.currentTime = 5_000; })`)
-	require.False(t, e2e.Evaluate[bool](t, tab, query(testID("late"))+visible))
-	e2e.Evaluate[any](t, tab, `document.getAnimations().forEach((animation) => animation.finish())`) // Skip the wait.
-	require.True(t, e2e.Evaluate[bool](t, tab, query(testID("late"))+visible))
-	require.Contains(t, e2e.Evaluate[string](t, tab, query(testID("late"))+".textContent"), "reload the page")
+	for name, isReduced := range map[string]bool{"with motion": false, "with reduced motion": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			tab := open(t, e2e.Overrides{"/boot.js": http.NotFound})
+			if isReduced {
+				tab.EmulateMedia(t, "prefers-reduced-motion", "reduce")
+			}
+			const visible = `.checkVisibility({ visibilityProperty: true })`
+			e2e.Evaluate[any](t, tab, `document.getAnimations().forEach((animation) => { animation.pause(); animation.currentTime = 5_000; })`)
+			require.False(t, e2e.Evaluate[bool](t, tab, query(testID("late"))+visible))
+			e2e.Evaluate[any](t, tab, `document.getAnimations().forEach((animation) => animation.finish())`) // Skip the wait.
+			require.True(t, e2e.Evaluate[bool](t, tab, query(testID("late"))+visible))
+			require.Contains(t, e2e.Evaluate[string](t, tab, query(testID("late"))+".textContent"), "reload the page")
+		})
+	}
 }
 
 // endProgramScript lets a test end the real program as a panic would: it repeats what wasm_exec.js does in runtime.wasmExit and
