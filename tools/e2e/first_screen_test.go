@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -72,6 +73,32 @@ func TestSlowFirstScreenMatchesTheProgram(t *testing.T) {
 			evaluate[any](p, `document.querySelector(".stage").getAnimations({ subtree: true }).forEach((a) => a.cancel())`)
 			require.InDeltaSlice(t, centres, evaluate[[]float64](p, nodeCentres), 20, "and have not far to go")
 		})
+	}
+}
+
+func TestSlowTheProgressCoversNoControl(t *testing.T) {
+	t.Parallel()
+	// The label of a control counts, but not the empty space around it. A line of text has 2 pixels of that above its letters.
+	const covered = `[...document.querySelectorAll("a, button")].filter((control) => {
+		const label = new Range();
+		label.selectNodeContents(control);
+		const a = label.getBoundingClientRect();
+		return control.checkVisibility({ visibilityProperty: true }) && [...document.querySelectorAll("#loading, .late")].some((cover) => {
+			const b = cover.getBoundingClientRect();
+			return a.left < b.right && b.left < a.right && a.top + 2 < b.bottom && b.top < a.bottom;
+		});
+	}).map((control) => control.textContent)`
+	for name, link := range map[string]string{"home": "", "Chinese": "?lang=zh", "a lesson": "#lesson.a-write"} {
+		for _, width := range []int64{390, 1366} {
+			t.Run(fmt.Sprint(name, " ", width), func(t *testing.T) {
+				t.Parallel()
+				p, _ := openLinkWithDelayedProgram(t, link, viewport(width, 844))
+				p.WaitUntil(t, `document.body.dataset.opening !== undefined && (location.search === "" || document.documentElement.lang !== "en")`)
+				evaluate[any](p, `document.getElementById("loading").getAnimations({ subtree: true }).forEach((animation) => animation.finish())`)
+				require.True(t, p.visible(testID("late")))
+				require.Empty(t, evaluate[[]string](p, covered))
+			})
+		}
 	}
 }
 
