@@ -59,6 +59,27 @@ func TestTheFocusStaysInViewAtFourTimesTheSize(t *testing.T) {
 	}
 }
 
+func TestAPlaceOpensWithItsWordsInViewAtFourTimesTheSize(t *testing.T) {
+	t.Parallel()
+	for _, test := range []struct{ list, link, words string }{
+		{"#challenges", "challenge.ghost-write", "challenge-task"},
+		{"#course", "path.a-write", "lesson-say"},
+	} {
+		t.Run(test.link, func(t *testing.T) {
+			t.Parallel()
+			p := startPageAt(t, nil, test.list, reducedMotion, viewport(480, 237))
+			p.WaitUntil(t, query(testID(test.link))+" !== null")
+			p.focus(testID(test.link))
+			p.key(kb.Enter)
+			p.WaitUntil(t, query(testID(test.words))+" !== null")
+			p.waitUntilStill()
+			top := p.box(testID(test.words)).Y
+			require.GreaterOrEqual(t, top, -1.0)
+			require.Less(t, top, 237.0/2)
+		})
+	}
+}
+
 func TestSingleKeyShortcutsCanBeSwitchedOff(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)

@@ -10,7 +10,10 @@ import (
 	"glassraft/tools/internal/browser"
 )
 
-const noQuota = "its protocol can't limit the room for the files of one site"
+const (
+	noQuota = "its protocol can't limit the room for the files of one site"
+	noFocus = "without a window manager, its window never becomes active, so no element matches :focus"
+)
 
 // unsupportedTests lists the tests that a browser can't run, with what its protocol lacks.
 var unsupportedTests = map[browser.Name]map[string]string{
@@ -23,7 +26,9 @@ var unsupportedTests = map[browser.Name]map[string]string{
 		"TestSlowPageLoadsWithFullStorage":   noQuota,
 		"TestSlowSingleFileKeepsItsPolicy":   "it runs nothing before the scripts of a file, so nothing records what the page refuses at its start",
 
-		"TestTheFocusStaysInViewAtFourTimesTheSize": "without a window manager, its window never becomes active, so no element matches :focus",
+		"TestTheFocusStaysInViewAtFourTimesTheSize":           noFocus,
+		"TestAPlaceOpensWithItsWordsInViewAtFourTimesTheSize": noFocus,
+		"TestAScrollMarginDoesNotHideTheFocus":                noFocus,
 	},
 }
 

@@ -12,13 +12,18 @@ let moved = null; // the element to which the current patch has moved the focus
 let regions = []; // around the keyboard's focus before the patch, innermost first
 let suggestionHadFocus = false;
 
-/** Scrolls the window to the element that has the keyboard's focus. */
-const revealFocus = () => {
+/**
+ * Scrolls the window to the element that has the keyboard's focus.
+ * @param {boolean} isHeading puts it at the top, so that the words below it are in view too
+ */
+const revealFocus = (isHeading = false) => {
   const element = document.activeElement;
   if (element?.matches(":focus-visible:not([data-caret])")) { // The browser follows a caret.
     const box = element.getBoundingClientRect();
     if (box.top < 0 || box.bottom > innerHeight) {
       element.scrollIntoView({ block: "nearest" });
+      const { top, bottom } = element.getBoundingClientRect(); // A scroll margin that is meant for its pane may have kept it outside.
+      scrollBy(0, isHeading ? top : Math.min(top, Math.max(bottom - innerHeight, 0)));
     }
   }
 };
@@ -50,7 +55,7 @@ export const focusHeading = () => {
   const isTyping = moved?.matches("input, textarea") ?? false;
   if (!isTyping && document.querySelector("dialog[open]") === null) {
     parkFocus([...document.querySelectorAll("main h2"), ...document.querySelectorAll("main")].find(isShown));
-    revealFocus();
+    revealFocus(true);
     moved = null;
     suggestionHadFocus = false;
   }
