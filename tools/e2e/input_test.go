@@ -160,10 +160,10 @@ func (p *page) focus(selector string) {
 	evaluate[any](p, query(selector)+".focus()")
 }
 
-// blur removes the focus from the focused element.
+// blur removes the focus from the focused element. A heading may still wait for it (web/src/focus.js), so a key ends that delay first.
 func (p *page) blur() {
 	p.t.Helper()
-	evaluate[any](p, "document.activeElement.blur()")
+	evaluate[any](p, `dispatchEvent(new Event("keydown")), document.activeElement.blur()`)
 }
 
 // tabTo presses Tab until an element has the focus.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
 
@@ -35,6 +36,33 @@ func TestEachPlaceHasATitleAndBackRestoresTheList(t *testing.T) {
 		p.press("home")
 		p.waitForPlace("Glassraft")
 	}
+}
+
+func TestSlowKeysWorkWhileTheHeadingWaitsForTheFocus(t *testing.T) {
+	t.Parallel()
+	p := startPageAt(t, nil, "#course", reducedMotion, viewport(1280, 720))
+	// The delay never ends by itself.
+	evaluate[any](p, `void (window.setTimeout = ((set) => (run, ms) => ms >= 500 ? 0 : set(run, ms))(setTimeout))`)
+	openFreePlay := func() {
+		p.press("free-play")
+		p.WaitUntil(t, `document.title === "Free play · Glassraft" && document.activeElement === document.body`)
+	}
+	const focused = "document.activeElement.cloneNode().outerHTML"
+
+	openFreePlay()
+	p.key("2")
+	p.key("x")
+	require.False(t, p.frame().Nodes[1].Up)
+	p.waitForPlace("Free play · Glassraft")
+
+	p.press("challenges")
+	p.waitForPlace("Challenges · Glassraft")
+	openFreePlay()
+	p.keys(kb.Tab)
+	got := evaluate[string](p, focused)
+	evaluate[any](p, `Object.assign([...document.querySelectorAll("main h2")].find((h) => h.checkVisibility()), { tabIndex: -1 }).focus()`)
+	p.keys(kb.Tab)
+	require.Equal(t, evaluate[string](p, focused), got, "Tab starts from the heading")
 }
 
 func TestSlowAMiddleClickOpensALessonInANewTab(t *testing.T) {

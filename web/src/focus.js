@@ -50,12 +50,40 @@ const parkFocus = (element) => {
   /** @type {HTMLElement} */ (element).focus({ preventScroll: true });
 };
 
+// Orca jumps to a drop-down list that appears, and then passes its reading keys to the page. So a heading that comes with such a
+// list gets the focus after a delay. A key ends the delay before it acts, so that Tab starts from the heading. A click cancels it.
+const headingDelayMs = 500;
+let headingTimer = 0;
+/** @type {Element | undefined} */
+let delayedHeading;
+
+const cancelDelay = () => {
+  clearTimeout(headingTimer);
+  delayedHeading = undefined;
+};
+const endDelay = () => {
+  if (document.activeElement === document.body) {
+    parkFocus(delayedHeading);
+  }
+  cancelDelay();
+};
+addEventListener("keydown", endDelay, { capture: true });
+addEventListener("pointerdown", cancelDelay, { capture: true });
+
 /** Gives the focus to the page's heading, unless it is in a dialog, or the patch has put it into a field. */
 export const focusHeading = () => {
+  cancelDelay();
   const isTyping = moved?.matches("input, textarea") ?? false;
   if (!isTyping && document.querySelector("dialog[open]") === null) {
-    parkFocus([...document.querySelectorAll("main h2"), ...document.querySelectorAll("main")].find(isShown));
+    const heading = [...document.querySelectorAll("main h2"), ...document.querySelectorAll("main")].find(isShown);
+    parkFocus(heading);
     revealFocus(true);
+    if (heading === document.activeElement && [...document.querySelectorAll("main select")].some(isShown)) {
+      /** @type {HTMLElement} */ (heading).blur(); // A screen reader doesn't notice a focus that ends within the same patch.
+      regions = [];
+      delayedHeading = heading;
+      headingTimer = setTimeout(endDelay, headingDelayMs);
+    }
     moved = null;
     suggestionHadFocus = false;
   }
