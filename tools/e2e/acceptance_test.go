@@ -60,6 +60,7 @@ func TestElectionCrashAndSnapshotByMouse(t *testing.T) {
 	}
 	p.clickNode(second.ID)
 	p.press("snapshot")
+	p.waitText("stop-headline", "compacts")
 	require.Equal(t, last, p.leader().Log.Compacted.Index)
 	require.Contains(t, p.text(fmt.Sprintf("log.%d.snapshot", second.ID)), "Snapshot")
 

@@ -59,8 +59,8 @@ func TestSlowDisks(t *testing.T) {
 		p.stepUntil(applied(3, 1))
 		p.clickNode(1)
 		p.press("snapshot")
+		p.WaitUntil(t, "!"+query(testID("log.1.2"))) // The compaction follows after a moment.
 		require.Contains(t, p.text("log.1.snapshot"), "Snapshot to index 3")
-		require.False(t, p.exists("log.1.2"))
 		require.True(t, p.exists("log.2.2"), "S2 still has its log")
 		p.menu("restart-all")
 		f := p.pressUntil(func(f frame) bool {

@@ -127,6 +127,7 @@ func TestActionsThatAskDoTheirLine(t *testing.T) {
 			require.NoError(t, m.Update(app.Submit{}))
 			require.Nil(t, m.Dialogs.Current, "the dialog is closed")
 			require.Empty(t, m.Notices.Error)
+			require.NoError(t, m.Session.ShowCompaction())
 			if row.want != nil {
 				require.Equal(t, row.want, append([]string{}, strings.Split(strings.TrimSpace(m.Session.Script()), "\n")[lines:]...))
 			}
@@ -356,6 +357,7 @@ func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 			lines := lineCount(m)
 			pagetest.Press(t, m, row.action)
 			require.Nil(t, m.Dialogs.Current)
+			require.NoError(t, m.Session.ShowCompaction())
 			require.Equal(t, lines+len(row.want), lineCount(m))
 			require.Contains(t, pagetest.LastLine(m), last)
 

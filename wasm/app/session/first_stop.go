@@ -28,7 +28,7 @@ func (m *Model) showSnapshotFirst(since history.EventID) error {
 	is := func(id history.EventID, kind stop.Kind) bool {
 		return id > since && stop.IsAt(h, id) && stop.Latest(h, id).Subject.Kind == kind
 	}
-	isWatched := m.HasStops() && !m.appearance.ReducedMotion && !m.IsPlayingFast()
+	isWatched := m.HasStops() && !m.IsPlayingFast()
 	if !isWatched || !is(snapshot, stop.TakesSnapshot) || !is(h.At(), stop.Compacts) {
 		return nil
 	}
