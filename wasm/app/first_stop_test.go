@@ -53,6 +53,32 @@ func TestASnapshotAppearsBeforeItsEntriesGo(t *testing.T) {
 	}
 }
 
+func TestASnapshotAppearsFirstWithoutMotion(t *testing.T) {
+	t.Parallel()
+	m := animatedAtRest(t)
+	m.Appearance.ReducedMotion = true
+	pagetest.Act(t, m, action.Snapshot, "1")
+	require.Equal(t, "S1 takes a snapshot", m.Session.Subject().Headline)
+	for m.Moving() {
+		pagetest.Animate(t, m, 100)
+	}
+	require.EqualValues(t, 1, m.Session.Frame.Nodes[0].Log.Compacted.Index)
+}
+
+func TestAStepBackLeavesASnapshotThatHasJustAppeared(t *testing.T) {
+	t.Parallel()
+	for _, step := range []action.ID{action.Back, action.PreviousEvent, action.StoryPrevious} {
+		m := animatedAtRest(t)
+		pagetest.Act(t, m, action.Snapshot, "1")
+		snapshot := m.Session.Frame.Event
+		pagetest.Press(t, m, step)
+		for m.Moving() {
+			pagetest.Animate(t, m, 100)
+		}
+		require.Less(t, m.Session.Frame.Event, snapshot, step)
+	}
+}
+
 func TestASplitVoteBeginsAtItsFirstStop(t *testing.T) {
 	t.Parallel()
 	m := animatedAtRest(t)
