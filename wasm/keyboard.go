@@ -19,7 +19,7 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	}
 	var msg app.Msg
 	switch tag, pressed := target.TagName(), name == "Enter" || name == " "; {
-	case isTextField(target):
+	case isTextField(target) && !isPageKeyInInput(name, target):
 		switch enter := target.GetAttribute("data-enter"); {
 		case name == "Enter" && enter != "":
 			msg = app.Act{ID: action.ID(enter)}
@@ -133,6 +133,11 @@ func isTextField(target *element) bool {
 		return kind != "range" && kind != "checkbox"
 	}
 	return false
+}
+
+// isPageKeyInInput reports whether a clicker's key was pressed in a field of one line, which has no use for it.
+func isPageKeyInInput(key string, target *element) bool {
+	return target.TagName() == "INPUT" && (key == "PageDown" || key == "PageUp")
 }
 
 // overflowsHorizontally reports whether an element's content is wider than the element.

@@ -139,6 +139,24 @@ func TestAClickerPlaysAnImprovisedCrashAndReturnsToTheLesson(t *testing.T) {
 	p.waitText("lesson-say", text)
 }
 
+func TestAClickerWorksAfterATypedWrite(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1280, 720))
+	p.callText("load", ledCluster)
+	p.blur()
+	p.key("P")
+	p.request("y=2")
+	p.key(kb.Enter)
+	written := p.frame().Event
+	p.keys(kb.PageDown)
+	require.Greater(t, p.frame().Event, written)
+	p.keys(kb.PageUp)
+	require.Equal(t, written, p.frame().Event)
+	p.request("y=2")
+	p.keys(kb.ArrowLeft + "1")
+	require.Equal(t, "y=12", evaluate[string](p, query(testID("request"))+".value"), "the field keeps the other keys")
+}
+
 func TestTheHourEndsWithThreeRings(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, "snapshot.14", 1280, 720)
