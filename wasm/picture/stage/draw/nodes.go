@@ -105,7 +105,11 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 	}
 	s.keepsRole = role == core.Leader.String() && m.Window.Narrow && !l.isPresented()
 	isRival := func(other view.Node) bool { return other.ID != n.ID && other.Role == role }
-	s.prefersRole = s.keepsRole && !slices.ContainsFunc(l.frame.Nodes, isRival)
+	isOnlyLeader := s.keepsRole && !slices.ContainsFunc(l.frame.Nodes, isRival)
+	s.prefersRole = isOnlyLeader || l.isStorage // The rows of Storage have the term.
+	if l.isStorage && s.condition.sign == signLearner && role == core.Follower.String() {
+		s.role = s.condition.word
+	}
 	if slices.ContainsFunc(l.tags, func(t nodeTag) bool { return t.node == n.ID && t.hasNote }) {
 		s.condition = condition{}
 	}
@@ -179,7 +183,7 @@ func (s *nodeState) accessibleName(lines []nodeLine) string {
 		words = append(words, line.text)
 	}
 	for _, word := range []string{s.role, s.term} {
-		isBeside := word == s.term && s.beside != besideNothing
+		isBeside := word == ui.Either(s.prefersRole, s.role, s.term) && s.beside != besideNothing
 		if !slices.Contains(words, word) && !isBeside {
 			words = append(words, word)
 		}
