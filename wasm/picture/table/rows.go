@@ -44,7 +44,13 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 	if afar && l.need.nodes < stage.ManyNodes { // The back row can read lower rows and digits, but not smaller type.
 		smallest = max(min(scaleFor(1), wanted), rowsScale)
 	}
-	scale = max(min(scale, largest, size.Height/(l.Height+2*rowsMargin)), smallest)
+	fitting, foot := size.Height/(l.Height+2*rowsMargin), l.Foot
+	scale = max(min(scale, largest, fitting), smallest)
+	isSmallFreePlay := l.need.open && l.need.nodes <= fewNodes
+	if afar && isSmallFreePlay && fitting >= scale { // The rows give their spare room to the legend, and keep their scale.
+		l.Legend, foot = true, foot+LegendHeight
+		l.stack(l.leastGap())
+	}
 	scale = l.fitHeight(size.Height, scale, contents.ReadableScale(whole))
 	left := l.fitWidth(size.Width/scale - 2*rowsMargin)
 
@@ -66,7 +72,7 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 		First:  l.Top + l.RowHeight()/2,
 		Pitch:  l.Pitch,
 		Table:  l.Size,
-		Foot:   l.Foot,
+		Foot:   foot,
 	}
 }
 

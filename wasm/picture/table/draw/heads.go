@@ -88,12 +88,16 @@ func (c *canvas) drawChooser(parent string, last core.Index) {
 func (c *canvas) headWords(line textLine) []say.Text {
 	const tick = 5
 	all := make([]say.Text, len(c.grid))
+	right := c.Width + table.ColumnGap
+	if c.Storage && !c.Narrow { // The table ends at the picture's edge, and a projector enlarges these words.
+		right = c.Width
+	}
 	try := func(i int, words say.Text) bool {
 		middle, half := (c.grid[i].Left+c.grid[i].Right)/2, smallWidth(words)*stage.RegularWidth/2+1
 		if c.grid[i].Form != table.Digit {
 			half += 1.5
 		}
-		isInside := middle-half >= -table.ColumnGap && middle+half <= c.Width+table.ColumnGap
+		isInside := middle-half >= -table.ColumnGap && middle+half <= right
 		if all[i] != "" || !isInside || !line.take(middle-half, middle+half) {
 			return false
 		}

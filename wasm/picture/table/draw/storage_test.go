@@ -52,6 +52,72 @@ func TestStorageOnAPhoneShowsTheTermsOfFourEntries(t *testing.T) {
 	}
 }
 
+// The pictures of a page that is presented at 1280 × 720 and at 1280 × 800.
+var projectors = []stage.Size{{Width: 947, Height: 655}, {Width: 936, Height: 735}}
+
+func present(t *testing.T, m *app.Model, size stage.Size) {
+	t.Helper()
+	pagetest.Press(t, m, action.TogglePresenting)
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
+}
+
+func TestPresentedStorageHasLargerTypeForFewNodes(t *testing.T) {
+	t.Parallel()
+	for _, size := range projectors {
+		for nodes, pixels := range map[int]float64{1: 16, 3: 16, 4: 16, 5: 12.8} {
+			m := logsAfter(t, nodes, "propose 1 set x 2\npropose 1 set x 3\nstabilize\n")
+			pagetest.Click(t, m, action.SetView, "storage")
+			present(t, m, size)
+			where, plan, layout := fmt.Sprintf("%d nodes in %v", nodes, size), m.Stage.Plan(), m.Table.Layout()
+			require.GreaterOrEqual(t, table.TextSize*plan.Scale, pixels, where)
+			require.LessOrEqual(t, plan.Table.X+layout.Width, plan.View.Right, where)
+			require.LessOrEqual(t, plan.Table.Y+layout.Height, plan.View.Bottom, where)
+			require.Equal(t, 2, layout.Lines, where)
+			require.Contains(t, wordsOf(m, "log.1.2.1.saved"), "x=1", where)
+		}
+	}
+}
+
+func TestPresentedStorageKeepsALongHeadInThePicture(t *testing.T) {
+	t.Parallel()
+	m := logsAfter(t, 3, "log-level none\n"+strings.Repeat(strings.Repeat("propose 1 set x 2\n", 500)+"stabilize\n", 2))
+	pagetest.Click(t, m, action.SetView, "storage")
+	present(t, m, projectors[0])
+	require.Equal(t, "1002", wordsOf(m, "log.index.1002"))
+}
+
+func TestPresentedStorageKeepsTheRoles(t *testing.T) {
+	t.Parallel()
+	for nodes := 3; nodes <= 8; nodes++ {
+		learner := nodes + 1
+		m := logsAfter(t, nodes, fmt.Sprintf("add-nodes 1\npropose-conf-change 1 l%d\nstabilize\ncampaign 2\n", learner))
+		pagetest.Click(t, m, action.SetView, "storage")
+		present(t, m, projectors[0])
+		for id, role := range map[int]string{1: "leader", 2: "candidate", 3: "follower", learner: "learner"} {
+			key := fmt.Sprint("node.", id)
+			require.Contains(t, wordsOf(m, key), role, nodes)
+			require.Contains(t, attribute(m, key, "aria-label"), "term", nodes)
+		}
+	}
+}
+
+func TestPresentedRowsHaveALegendBelowTheirCaptions(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct {
+		nodes int
+		size  stage.Size
+	}{{3, projectors[0]}, {5, projectors[0]}, {5, projectors[1]}} {
+		m := logsAfter(t, row.nodes, "")
+		present(t, m, row.size)
+		plan := m.Stage.Plan()
+		require.True(t, plan.HasRows(), row)
+		require.Contains(t, wordsOf(m, "log.legend"), "applied", row)
+		bottom := plan.Table.Y + m.Table.Layout().Height
+		require.Greater(t, bottom-table.LegendHeight-plan.TableBottom, 20.0, row)
+		require.LessOrEqual(t, bottom, plan.View.Bottom, row)
+	}
+}
+
 func TestStorageSaysWhenItHasNoRoom(t *testing.T) {
 	t.Parallel()
 	m := logsAfter(t, 20, "")
