@@ -70,6 +70,17 @@ func TestSlowHomeLeadsBackToTheLesson(t *testing.T) {
 	p.waitText("lesson-step", "step 3 of 13")
 }
 
+// The page wraps a text with "index 2" in a span, which the style sheet must not take for the wrong answer.
+func TestOnlyTheWrongAnswerIsStruckOut(t *testing.T) {
+	t.Parallel()
+	p := startPageAt(t, nil, "#lesson.leader-completeness.5", reducedMotion)
+	const wrong = "a new entry from S3's own term"
+	p.answer(slices.Index(p.texts(testID("lesson-choice")), wrong))
+	require.NotEmpty(t, p.texts(".mistake .because .unbroken"))
+	require.Equal(t, []string{wrong}, evaluate[[]string](p, `[...document.querySelectorAll(".lesson *")]
+		.filter((e) => getComputedStyle(e).textDecorationLine === "line-through").map((e) => e.textContent)`))
+}
+
 // A learner goes through a lesson with the keyboard, leaves it to try something else, and returns.
 func TestLessonByKeyboardWithABranch(t *testing.T) {
 	t.Parallel()
