@@ -77,7 +77,7 @@ func (b *Canvas) MessageBoxes(m *app.Model, ids []core.MsgID) (boxes []stage.Box
 	return boxes
 }
 
-// drawArrows draws an arrow for each direction in which a message flies, unless it is muted. If a wall is in the way,
+// drawArrows draws an arrow for each direction in which a message flies. If a wall is in the way,
 // it is a dotted line that ends there.
 func drawArrows(b *Canvas, m *app.Model) {
 	l := &b.Layout
@@ -90,7 +90,7 @@ func drawArrows(b *Canvas, m *app.Model) {
 		for _, fl := range slices.Backward(b.flights) {
 			v := fl.message
 			hasArrow := drawn[v.From][v.To] && !l.HasRows() // In rows, each message has a place and an arrow of its own.
-			if hasArrow || fl.isMuted {
+			if hasArrow {
 				continue
 			}
 			isMinor := isHeartbeat(v) || fl.isAside && !v.Snapshot

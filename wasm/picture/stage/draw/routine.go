@@ -9,23 +9,13 @@ import (
 	"glassraft/wasm/narration"
 )
 
-// muteRoutine takes the labels and arrows from routine messages while a lesson waits for the reader. In crowded rows, it leaves these
-// messages out, because their dots would bury the labels.
-func muteRoutine(b *Canvas, m *app.Model, flights []flight) []flight {
+// omitRoutine leaves out routine messages while a lesson waits for the reader, unless the step is about them.
+func omitRoutine(b *Canvas, m *app.Model, flights []flight) []flight {
 	isWaiting := !m.Lessons.Playback().Active() || m.Lessons.IsAtStop()
 	if !b.Look.Stage.FollowsText || m.Session.Playing || !isWaiting {
 		return flights
 	}
-	for i := range flights {
-		if fl := &flights[i]; isRoutine(fl.message, m.Session.Frame) && !isSubject(b, m, fl.message) {
-			fl.isAside, fl.isMuted = true, true
-		}
-	}
-	areRowsCrowded := b.Layout.HasRows() && len(flights) > len(b.Layout.Nodes)
-	if areRowsCrowded {
-		return slices.DeleteFunc(flights, func(fl flight) bool { return fl.isMuted })
-	}
-	return flights
+	return slices.DeleteFunc(flights, func(fl flight) bool { return isRoutine(fl.message, m.Session.Frame) && !isSubject(b, m, fl.message) })
 }
 
 // isSubject reports whether a lesson's step or its stop is about a message itself, not just about its nodes. The step's marks include

@@ -20,7 +20,7 @@ import (
 
 func hasArrowInFlight(s vdom.Scene) bool { return len(scenetest.Drawn(s, "arrows.")) > 0 }
 
-func TestALessonMutesRoutineMessagesUnlessTheyMatter(t *testing.T) {
+func TestALessonOmitsRoutineMessagesUnlessTheyMatter(t *testing.T) {
 	t.Parallel()
 	const (
 		committed = "propose 1 set x 5\nprocess-ready 1\nstabilize 2 3\nstabilize 1\n"
@@ -44,6 +44,7 @@ func TestALessonMutesRoutineMessagesUnlessTheyMatter(t *testing.T) {
 				require.Len(t, m.Session.Frame.Messages, 2)
 				require.Empty(t, stopPictureOf(scene.Draw(m)).sent)
 				require.False(t, hasArrowInFlight(scene.Draw(m)))
+				require.Empty(t, scenetest.Drawn(scene.Draw(m), "msg."), "not even dots")
 
 				pagetest.Send(t, m, app.Act{ID: action.SelectMessage, Arg: m.Session.Frame.Messages[0].Name})
 				for _, s := range []vdom.Scene{scene.Draw(m), scene.Draw(open("S1 has a log, and a client. Look at the " + c.words + "."))} {
@@ -103,7 +104,7 @@ func TestTheLessonOnSlowWritesLabelsAtMostFiveMessages(t *testing.T) {
 	}
 }
 
-func TestAPresentationMutesRoutineMessagesAtItsStops(t *testing.T) {
+func TestAPresentationOmitsRoutineMessagesAtItsStops(t *testing.T) {
 	t.Parallel()
 	m := scenetest.LessonAt(t, "write-latency.6", ringSize)
 	pagetest.Press(t, m, action.TogglePresenting)
