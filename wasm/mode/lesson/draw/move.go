@@ -26,6 +26,9 @@ type outline struct {
 	radius float64
 }
 
+// outlineRoot is the layer of the outlines: above the nodes and messages, but below the tags and captions, whose words they would cross.
+const outlineRoot = ui.RootMessages
+
 // outlineOf returns the outline of a box that is wider than high.
 func outlineOf(box stage.Box) outline {
 	radius, y := (box.Bottom-box.Top)/2, (box.Top+box.Bottom)/2
@@ -98,7 +101,7 @@ func drawMoveTarget(page *ui.Builder, m *app.Model, move *player.Move) {
 	b := stagedraw.CanvasOf(page, m)
 	shapes := outlines(b, m, move)
 	b.AddGroup(key, nil, func() {
-		b.Add(ui.RootOverlay, key, "svg:g", "class", "your-move", "aria-hidden", "true",
+		b.Add(outlineRoot, key, "svg:g", "class", "your-move", "aria-hidden", "true",
 			"data-act", string(action.LessonContinue), "data-testid", "lesson-target")
 		for i, o := range shapes {
 			drawOutline(b, key, key+"."+strconv.Itoa(i), o, m.Lessons.Mode().Nudges, "")

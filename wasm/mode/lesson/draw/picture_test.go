@@ -199,3 +199,20 @@ func TestOnlyANewLeadersEmptyEntrySaysThatItLeads(t *testing.T) {
 		require.Equal(t, row.want, layout.Labels(last)[0] == "I lead", row)
 	}
 }
+
+func TestOutlinesLieBelowTheTagsOfNodes(t *testing.T) {
+	t.Parallel()
+	for key, lines := range map[string]string{
+		"lesson.target":  "you crash 2\n",
+		"lesson.targets": "try Who fails?\n  - S2\n    crash 2\n  - S3\n    crash 3\n",
+	} {
+		m := pagetest.Opened(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Go ahead.\n"+lines+"say Done.\n")
+		m.Appearance.ReducedMotion = true
+		if m.Lessons.Move() == nil {
+			pagetest.Act(t, m, action.LessonContinue, "")
+		}
+		outlines, found := scenetest.Find(scene.Draw(m), key)
+		require.True(t, found, key)
+		require.Equal(t, ui.RootMessages, outlines.Parent, "tags are in the overlay, which is the top layer")
+	}
+}

@@ -86,7 +86,7 @@ func drawTargets(page *ui.Builder, m *app.Model, targets []lesson.Target) {
 	const key, letterSize = "lesson.targets", 14
 	b, mode := stagedraw.CanvasOf(page, m), m.Lessons.Mode()
 	b.AddGroup(key, nil, func() {
-		b.Add(ui.RootOverlay, key, "svg:g", "class", "your-move targets", "aria-hidden", "true", "data-testid", "lesson-targets")
+		b.Add(outlineRoot, key, "svg:g", "class", "your-move targets", "aria-hidden", "true", "data-testid", "lesson-targets")
 		var drawn []core.NodeID
 		for i, t := range targets {
 			for _, box := range b.MessageBoxes(m, []core.MsgID{t.Message}) {
