@@ -14,12 +14,13 @@ import (
 
 // chooseChallenge opens a challenge of the course. The name "" stands for the one in which the open lesson ends.
 func (m *Model) chooseChallenge(name string) error {
-	leading := ""
 	endsLesson := m.lessons.Challenge() != "" && (name == "" || name == m.lessons.Challenge())
 	if endsLesson && !m.ShowsCourse() {
-		name, leading = m.lessons.Challenge(), m.lessons.Player().Lesson
+		name = m.lessons.Challenge()
+		if p := m.lessons.Player(); p.Cursor() == p.Len() {
+			m.course.RecordRead(p.Lesson) // If a link has opened the last step, nothing is recorded yet.
+		}
 	}
-	m.course.SetLeadingLesson(leading)
 	m.autosave.SaveIfTouched()
 	return m.openChallenge(course.ChallengePlace{Name: name})
 }

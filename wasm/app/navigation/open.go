@@ -111,7 +111,6 @@ func (m *Model) openLink(fragment, previous string) error {
 	}
 	err := m.atomically(func() error {
 		if name, is := course.ParseChallengeLink(fragment); is {
-			m.course.SetLeadingLesson("")
 			return m.openChallenge(course.ChallengePlace{Name: name, Link: true})
 		}
 		if at, is := course.ParseQuestionLink(fragment); is {

@@ -97,6 +97,9 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	}
 	m.autosave.SetTitle(s.Bookmark().Title)
 	m.course.FetchChallenges(m.window) // They give a challenge its number, and a result something to be compared with.
+	if m.course.EncodeAchievements() != "" {
+		m.course.FetchLessons(m.window) // The reader may have come from a lesson, and then the next one is offered.
+	}
 	m.CompareResult()
 	if c.Quiz != nil {
 		s.own.at = a.Count

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
 	"glassraft/core/challenge"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -13,7 +14,9 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/settings"
 	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/web"
@@ -45,6 +48,29 @@ func TestALessonEndsInItsChallengeAndThePathGoesOn(t *testing.T) {
 	require.NoError(t, m.Update(app.RunReturned{Entry: autosave.Entry{ID: end.Run}}))
 	require.Equal(t, action.OpenNextLesson, m.Lessons.ForwardAction(), "the challenge is solved")
 	require.Empty(t, m.Notices.Current.Text)
+}
+
+func TestThePathGoesOnAfterABreakDuringAChallenge(t *testing.T) {
+	t.Parallel()
+	first, second := web.Lessons()[0], web.Lessons()[1]
+	x := pagetest.NewBrowser().Open(t, "", "lesson."+first.Name+".999", pagetest.WithoutMotion) // A link to the end records no progress.
+	x.Course.Challenges = web.Challenges()
+	x.Act(action.OpenChallenge)
+	require.NoError(t, x.Move(x.Challenges.Attempt().Challenge.Solution[0]))
+	x.Close()
+
+	m, err := app.New(core.Defaults(), 3) // It has neither list.
+	require.NoError(t, err)
+	stored := map[string]string{settings.ProgressKey: x.Course.EncodeAchievements()}
+	pagetest.Send(t, m, app.Start{
+		Window: browser.Window{TabID: "t", Clock: func() int64 { return 1 }, Stored: func(key string) string { return stored[key] }},
+		Visit:  navigation.Visit{Run: x.Run, SavedRuns: x.Browser.StoredRuns(x)},
+	})
+	require.Equal(t, first.Challenge, m.Challenges.Source().Name)
+	require.Contains(t, m.Window.TakeRequests(), browser.FetchFile{Path: web.LessonsIndex})
+	require.NoError(t, pagetest.ChallengesArrive(t, m))
+	pagetest.Send(t, m, app.FileFetched{Path: web.LessonsIndex, Content: pagetest.AsJSON(t, web.Lessons())})
+	require.Equal(t, action.Invocation{ID: action.OpenLesson, Arg: second.Name}, m.Course.NextLinks(first.Challenge)[0].Invocation)
 }
 
 func TestTheAPIAndAPresentationSkipALessonsChallenge(t *testing.T) {

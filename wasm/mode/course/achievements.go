@@ -68,6 +68,12 @@ func (m *Model) RecordRead(lesson string) {
 	}
 }
 
+// hasRead reports whether the reader has ever reached the end of a lesson.
+func (m *Model) hasRead(lesson string) bool {
+	r, _ := m.ProgressIn(lesson)
+	return r.Done || m.hasAchieved(lesson+readSuffix)
+}
+
 // RecordAnswer records that the reader has answered the question at a step of a lesson. step is the step's name.
 // It ignores the lesson "".
 func (m *Model) RecordAnswer(lesson, step string, isRight bool) {

@@ -101,14 +101,16 @@ type NextLink struct {
 	Title string   // the title of the lesson or challenge
 }
 
-// NextLinks returns the links that follow a challenge, the main one first. If a lesson led to the challenge, that is the next lesson, which
-// should also be offered before the challenge is solved. The other way is the next challenge. The list may be empty.
+// NextLinks returns the links that follow a challenge, the main one first. If the reader has read the lesson that ends in the challenge,
+// but not the next one, that lesson comes first, and should also be offered before the challenge is solved. The other way is the next
+// challenge. The list may be empty.
 func (m *Model) NextLinks(name string) (links []NextLink) {
-	switch next := m.NextLesson(m.leadingLesson); {
-	case next.Name == "" || m.Challenge(name).After != m.leadingLesson:
-	case m.EndsPath(m.leadingLesson):
+	lesson := m.Challenge(name).After
+	switch next := m.NextLesson(lesson); {
+	case next.Name == "" || !m.hasRead(lesson):
+	case m.EndsPath(lesson):
 		links = append(links, NextLink{action.Invocation{ID: action.ShowEnding}, "Finish the hour", "That was Raft."})
-	default:
+	case !m.hasRead(next.Name):
 		links = append(links, NextLink{action.Invocation{ID: action.OpenLesson, Arg: next.Name}, "Next lesson", next.Title})
 	}
 	if next := m.NextChallenge(name); next.Name != "" {
@@ -116,9 +118,6 @@ func (m *Model) NextLinks(name string) (links []NextLink) {
 	}
 	return links
 }
-
-// SetLeadingLesson notes which lesson leads to the challenge that is being opened, for NextLinks. name is "" if none does.
-func (m *Model) SetLeadingLesson(name string) { m.leadingLesson = name }
 
 // The values of a challenge's Kind, for the scene, which does not know package web.
 const (

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/mode/course"
@@ -15,7 +16,7 @@ var threeChallenges = []web.Challenge{
 	{Name: "elect", Kind: web.KindVotes, After: "vote"}, {Name: "erase", Kind: web.KindLogs}, {Name: "tie", Kind: web.KindVotes},
 }
 
-func TestWhatFollowsAChallengeDependsOnTheWayToIt(t *testing.T) {
+func TestWhatFollowsAChallengeDependsOnWhatTheReaderHasRead(t *testing.T) {
 	t.Parallel()
 	m := course.Model{Lessons: twoChapters, Challenges: threeChallenges}
 	onward := func(name string) (names []string) {
@@ -25,12 +26,23 @@ func TestWhatFollowsAChallengeDependsOnTheWayToIt(t *testing.T) {
 		return names
 	}
 	require.Equal(t, []string{"erase"}, onward("elect"))
-	m.SetLeadingLesson("vote")
+	m.RecordRead("vote")
 	require.Equal(t, []string{"crash", "erase"}, onward("elect"))
 	require.Empty(t, onward(""), "a teacher's challenge")
+	m.RecordRead("crash")
+	require.Equal(t, []string{"erase"}, onward("elect"), "the reader is past the next lesson")
 	m.RecordSolved("elect", 5)
 	require.Equal(t, []string{"erase"}, onward("tie"), "the first unsolved one")
 	require.Equal(t, []string{"tie", "erase"}, []string{m.FeaturedChallenges()[0].Name, m.FeaturedChallenges()[1].Name})
+}
+
+func TestTheLastChallengeOfTheHourLeadsToItsEnding(t *testing.T) {
+	t.Parallel()
+	m := course.Model{Lessons: twoChapters, Challenges: []web.Challenge{{Name: "lose", After: "write"}}}
+	m.RecordRead("quiz") // It follows the hour.
+	require.Empty(t, m.NextLinks("lose"))
+	m.RecordRead("write")
+	require.Equal(t, action.ShowEnding, m.NextLinks("lose")[0].ID)
 }
 
 func TestAChallengeWaitsForTheList(t *testing.T) {

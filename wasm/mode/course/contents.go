@@ -61,7 +61,7 @@ func (m *Model) items() []Item {
 		item := &items[i]
 		item.Lesson = l
 		item.Progress, _ = m.ProgressIn(l.Name)
-		item.Read = item.Done || m.hasAchieved(l.Name+readSuffix)
+		item.Read = m.hasRead(l.Name)
 		item.Answered = min(len(m.achievedWith(l.Name+answeredInfix)), l.Questions)
 		item.TaskSolved = m.hasAchieved(l.Name + taskSuffix)
 		_, item.ChallengeSolved = m.SolvedIn(l.Challenge)

@@ -36,8 +36,6 @@ type Model struct {
 
 	pendingChallenge ChallengePlace // the challenge to open once the challenges are loaded; zero if there is none
 
-	leadingLesson string // the lesson that led to the open challenge; "" if it was opened in another way
-
 	achievements        []string // sorted; see achievements.go
 	encodedAchievements string   // cached result of EncodeAchievements
 
