@@ -160,6 +160,19 @@ func (m *Model) ResumeStep(lesson string, steps int) int {
 	return step
 }
 
+// ResumeLink returns the fragment of a link that opens a lesson at its ResumeStep. It names no step if that is the first one.
+func (m *Model) ResumeLink(lesson string) string {
+	if r, opened := m.ProgressIn(lesson); opened && !r.Done { // Parsing all lessons would slow the course page down.
+		if f, err := script.Parse(m.Lesson(lesson).Text); err == nil {
+			names := f.StepNames()
+			if step := m.ResumeStep(lesson, len(names)); step > 1 {
+				return Link(lesson, names[step-1])
+			}
+		}
+	}
+	return linkPrefix + "." + lesson
+}
+
 // RecordSolved records that the reader has solved a challenge of the course. The fewest moves count. It ignores the name "".
 func (m *Model) RecordSolved(name string, moves int) {
 	if best, solved := m.SolvedIn(name); name != "" && (!solved || moves < best) {

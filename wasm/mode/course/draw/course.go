@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"strconv"
-	"strings"
 
 	"glassraft/core/say"
 	"glassraft/wasm/app"
@@ -44,7 +43,7 @@ func drawCoursePage(b *ui.Builder, m *app.Model) {
 		path := m.Course.Path()
 		drawCourseHead(b, m, page, path)
 		if len(m.Course.Lessons) > 0 {
-			drawPath(b, page, path)
+			drawPath(b, m, page, path)
 			drawTotals(b, m, page)
 			drawAsk(b, m, page)
 			drawContents(b, m, page)
@@ -88,7 +87,7 @@ func drawCourseHead(b *ui.Builder, m *app.Model, page string, path course.Path) 
 		if path.Started {
 			label = say.Fill("Continue: {title}", path.Next.Title)
 		}
-		button := addLessonLink(b, head, "course.next", path.Next, "course-next", "class", "primary")
+		button := addLessonLink(b, m, head, "course.next", path.Next, "course-next", "class", "primary")
 		b.Text(button, button+".label", "span", label)
 		b.LineIcon(button, ui.IconArrow)
 	}
@@ -128,18 +127,18 @@ func describePath(p course.Path) say.Text {
 	return say.Sentences(text, say.Count(p.MinutesLeft, "You have done {count}, with about {n} minute to go.", "You have done {count}, with about {n} minutes to go.", p.Done))
 }
 
-// addLessonLink adds an empty link that opens a lesson.
-func addLessonLink(b *ui.Builder, parent, key string, l course.Item, testID string, pairs ...string) string {
-	pairs = append(pairs, "href", "#"+strings.TrimSuffix(course.Link(l.Name, ""), "."))
+// addLessonLink adds an empty link that opens a lesson where the reader left it, also in a new tab.
+func addLessonLink(b *ui.Builder, m *app.Model, parent, key string, l course.Item, testID string, pairs ...string) string {
+	pairs = append(pairs, "href", "#"+m.Course.ResumeLink(l.Name))
 	return b.Add(parent, key, "a", append(pairs, "data-act", string(action.OpenLesson), "data-arg", l.Name, "data-testid", testID)...)
 }
 
 // drawPath draws the lessons of the one-hour path as stops on a line.
-func drawPath(b *ui.Builder, page string, path course.Path) {
+func drawPath(b *ui.Builder, m *app.Model, page string, path course.Path) {
 	list := b.Add(page, "course.path", "ul", "class", "course-path", "aria-label", "The one-hour path")
 	for i, l := range path.Lessons {
 		stop := b.Add(list, "course.path."+l.Name, "li", "class", ui.When(l.Done, "done"))
-		button := addLessonLink(b, stop, stop+".button", l, "path."+l.Name, "aria-current", ui.When(l.Name == path.Next.Name, "step"))
+		button := addLessonLink(b, m, stop, stop+".button", l, "path."+l.Name, "aria-current", ui.When(l.Name == path.Next.Name, "step"))
 		drawLessonMark(b, button, l, strconv.Itoa(i+1))
 		b.Text(button, stop+".title", "span", l.Title)
 		if l.Started() {
@@ -202,13 +201,13 @@ func drawContents(b *ui.Builder, m *app.Model, page string) {
 	}
 	chapters := b.Add(contents, "course.chapters", "div", "class", "course-chapters")
 	for i, c := range m.Course.Chapters() {
-		drawChapter(b, chapters, i+1, c)
+		drawChapter(b, m, chapters, i+1, c)
 	}
 }
 
 // drawChapter draws a chapter's button and, if the chapter is open, its lessons. They follow the button in reading order, and the
 // style sheet puts them below the button's row.
-func drawChapter(b *ui.Builder, parent string, number int, c course.Chapter) {
+func drawChapter(b *ui.Builder, m *app.Model, parent string, number int, c course.Chapter) {
 	key := b.Add(parent, fmt.Sprintf("course.chapter.%d", number), "h3")
 	button := b.Add(key, key+".button", "button", "type", "button", "aria-expanded", strconv.FormatBool(c.Open), "data-in-view", ui.When(c.JustOpened, "yes"),
 		"data-act", string(action.ToggleChapter), "data-arg", c.Title, "data-testid", fmt.Sprintf("chapter.%d", number))
@@ -227,14 +226,14 @@ func drawChapter(b *ui.Builder, parent string, number int, c course.Chapter) {
 	}
 	list := b.Add(parent, key+".lessons", "ul", "class", "course-lessons", "aria-label", c.Title)
 	for _, l := range c.Lessons {
-		drawLessonItem(b, list, l)
+		drawLessonItem(b, m, list, l)
 	}
 }
 
 // drawLessonItem draws a lesson in a list, with its goal, its minutes and the reader's progress.
-func drawLessonItem(b *ui.Builder, list string, l course.Item) {
+func drawLessonItem(b *ui.Builder, m *app.Model, list string, l course.Item) {
 	key := b.Add(list, list+"."+l.Name, "li")
-	button := addLessonLink(b, key, key+".button", l, "lesson."+l.Name)
+	button := addLessonLink(b, m, key, key+".button", l, "lesson."+l.Name)
 	drawLessonMark(b, button, l, "")
 	b.Text(button, key+".title", "span", l.Title, "class", "name")
 	if l.Goal != "" {

@@ -62,6 +62,36 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	}
 }
 
+func TestALinkInANewTabOpensTheSameStepAsAClick(t *testing.T) {
+	t.Parallel()
+	const lesson = "applied-unset" // Its second step has a name, not a number.
+	open := app.Act{ID: action.OpenLesson, Arg: lesson}
+	for name, c := range map[string]struct {
+		acts []app.Act
+		href string
+	}{
+		"at its first step":  {[]app.Act{open}, "#lesson.applied-unset"},
+		"begun":              {[]app.Act{open, {ID: action.LessonGoTo, Arg: "2"}}, "#lesson.applied-unset.who-remembers"},
+		"a question is left": {[]app.Act{open, {ID: action.ScriptRunToEnd}}, "#lesson.applied-unset.3"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			m := pagetest.StartedWith(t, "", "")
+			for _, act := range append(c.acts, app.Act{ID: action.ListLessons}) {
+				pagetest.Send(t, m, act)
+			}
+			links := scenetest.WithAttr(scene.Draw(m), "data-arg", lesson)
+			require.NotEmpty(t, links)
+			for _, link := range links {
+				require.Equal(t, c.href, scenetest.Attr(link, "href"))
+			}
+			newTab := pagetest.StartedWith(t, pagetest.SettingsOf(m), c.href[1:])
+			pagetest.Send(t, m, open)
+			require.Equal(t, m.Lessons.Position(), newTab.Lessons.Position())
+		})
+	}
+}
+
 func TestTheHeaderMarksTheCurrentWay(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
