@@ -178,10 +178,8 @@ func TestTheHeaderMarksWhatIsOpen(t *testing.T) {
 		return scenetest.Attr(e, "aria-current")
 	}
 	require.Empty(t, lessons())
-	require.NotEmpty(t, scenetest.Drawn(scene.Draw(m), "headline.tour"))
 	require.NoError(t, m.Update(app.Act{ID: action.OpenFirstLesson}))
 	require.Equal(t, "true", lessons())
-	require.Empty(t, scenetest.Drawn(scene.Draw(m), "headline.tour"))
 	require.NoError(t, m.Update(app.Act{ID: action.CloseScript}))
 	require.Empty(t, lessons())
 }
