@@ -26,8 +26,8 @@ type runLock struct {
 	release js.Value // the function that releases the lock; undefined if the lock is not held
 }
 
-// switchLock makes a run this tab's current run: it releases the lock of the previous run and holds the new one's. No
-// other tab has that lock, because either tryLock has acquired it or the run is new.
+// switchLock makes a run this tab's current run: it releases the lock of the previous run and holds the new one's. If
+// another tab has that lock, the request waits; autosave notices what that tab writes.
 func (p *page) switchLock(id string) {
 	held := &p.locks
 	if held.current.run == id {

@@ -21,7 +21,7 @@ func (p *page) loadLists() error {
 	for {
 		path, err := p.model.Navigation.MissingList(readVisit())
 		if path == "" || err != nil {
-			p.awaitsList = err != nil
+			p.awaitsList = err != nil // After a failure, nothing may be drawn over its message.
 			return err
 		}
 		fetched := make(chan app.FileFetched, 1)

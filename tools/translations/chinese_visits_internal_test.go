@@ -45,9 +45,9 @@ func (r *reader) can(id action.ID) bool {
 	return a.Enabled()
 }
 
-// visitPages visits the start page, the introduction, some errors and the course page.
+// visitPages visits free play, the introduction, some errors and the course page.
 func visitPages(r *reader) {
-	r.open("the start page")
+	r.open("free play")
 	r.send(app.Start{Window: browser.Window{Address: "https://example.org/", TabID: "a", Clock: func() int64 { return 1 }}})
 	r.Appearance.ReducedMotion = true
 	r.do(action.GoHome, "")

@@ -23,7 +23,7 @@ const revealFocus = (isHeading = false) => {
     if (box.top < 0 || box.bottom > innerHeight) {
       element.scrollIntoView({ block: "nearest" });
       const { top, bottom } = element.getBoundingClientRect(); // A scroll margin that is meant for its pane may have kept it outside.
-      scrollBy(0, isHeading ? top : Math.min(top, Math.max(bottom - innerHeight, 0)));
+      scrollBy(0, isHeading ? top : Math.min(top, Math.max(bottom - innerHeight, 0))); // the least that brings it into the window
     }
   }
 };
@@ -70,7 +70,7 @@ const endDelay = () => {
 addEventListener("keydown", endDelay, { capture: true });
 addEventListener("pointerdown", cancelDelay, { capture: true });
 
-/** Gives the focus to the page's heading, unless it is in a dialog, or the patch has put it into a field. */
+/** Gives the focus to the page's heading, at once or after that delay, unless it is in a dialog, or the patch has put it into a field. */
 export const focusHeading = () => {
   cancelDelay();
   const isTyping = moved?.matches("input, textarea") ?? false;

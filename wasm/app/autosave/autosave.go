@@ -23,7 +23,7 @@ type Model struct {
 	idCount int    // the number of run IDs that this tab has generated
 	leftID  string // the ID of the user's own run that this tab has left last
 	title   string // the name of the file that the run came from; "" if there is none
-	locked  bool   // this tab has taken the run's lock, which it does at the first write
+	locked  bool   // this tab treats the run as its own, and has asked for its lock
 	claimed bool   // the run was resumed, and the browser has yet to say whether its lock is free
 	seen    string // the run's stored value, as this tab last read or wrote it
 
@@ -137,7 +137,7 @@ func (m *Model) EndRun() {
 		m.leftID = m.id
 	}
 	switch untouched := m.isUntouched(); {
-	case untouched && m.locked && !m.isChangedElsewhere():
+	case untouched && m.locked && m.stored() == m.seen: // Otherwise another tab has taken it over.
 		m.window.Send(browser.DeleteRun{ID: m.id})
 	case !untouched && (isStored || k == experiment || m.attempt() != nil):
 		m.Save()
@@ -223,7 +223,7 @@ func (m *Model) SaveIfTouched() string {
 	return m.id
 }
 
-// Save writes the run if it has changed since the last time. If another tab has written the run meanwhile, it writes a copy.
+// Save writes the run if it has changed since the last time. If another tab has changed the run meanwhile, it writes a copy.
 func (m *Model) Save() {
 	if !m.isDirty() {
 		return
@@ -259,7 +259,7 @@ func (m *Model) record() Record {
 	record := Record{
 		Version: recordVersion, Written: m.window.Now(), Event: h.Depth(h.At()), Total: len(h.Line()), End: m.State().end,
 		Title: m.title, Untouched: m.isUntouched(), Lesson: lesson.Link, Attempt: lesson.Attempt, Faults: m.session.HasRandomFaults(),
-		View: m.view(),
+		View: m.view(), Events: h.Len(),
 	}
 	if lesson.Link != "" {
 		record.OwnEvents, record.Title, record.Option = lesson.OwnEvents, lesson.Title, lesson.Option

@@ -1,6 +1,6 @@
 // Package autosave saves the session's run in the browser's storage while it grows. Each run has an ID, which is part of its
 // key in the storage. A tab that works on a run holds a lock with the same name as the key, which tells other tabs that the run is
-// open. Browsers have no locks on plain HTTP, so each save also checks that no other tab has written the run, and otherwise writes a copy.
+// open. Browsers have no locks on plain HTTP, so each save also checks that no other tab has changed the run, and otherwise writes a copy.
 //
 // It decides what to save and when, and which old runs to delete. Writing and locking are requests to the browser. It never
 // opens a run (package navigation does).

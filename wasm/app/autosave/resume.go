@@ -50,11 +50,16 @@ func (m *Model) keepLock() {
 // stored returns the value that the storage holds for the current run at this moment, or "".
 func (m *Model) stored() string { return m.window.Read(KeyPrefix + m.id) }
 
-// isChangedElsewhere reports whether another tab has written the run since this tab last read or wrote it. The lock can't rule
-// that out, because browsers have no locks on plain HTTP.
+// isChangedElsewhere reports whether another tab has changed the run since this tab last read or wrote it. The lock can't rule
+// that out, because browsers have no locks on plain HTTP. In free play, only a new event counts as a change.
 func (m *Model) isChangedElsewhere() bool {
 	value := m.stored()
-	return value != "" && value != m.seen
+	if value == "" || value == m.seen {
+		return false
+	}
+	theirs, err := Entry{Value: value}.Read()
+	hasSameEvents := err == nil && theirs.Events > 0 && theirs.Events == m.saved.events
+	return !hasSameEvents || !theirs.IsFreePlay()
 }
 
 // continueAsCopy leaves the stored run to another tab. The copy takes no saved run's place until it has an event of its own.
@@ -74,7 +79,7 @@ const (
 	ClaimStale                // the run is free, but has changed since it was read; the caller must reopen it
 )
 
-// OnClaimed handles the answer to the request of Resume. e is the run as it is stored now.
+// OnClaimed handles the answer to the request of Resume or Reclaim. e is the run as it is stored now.
 func (m *Model) OnClaimed(e Entry, locked bool) Claim {
 	switch {
 	case !m.claimed || e.ID != m.id:

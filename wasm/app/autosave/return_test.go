@@ -36,6 +36,7 @@ func freePlayRuns(x *pagetest.Tab) (ids []string) {
 	return ids
 }
 
+// The fake browser answers for the locks. A test in tools/e2e covers what the page does if a real one has none.
 func TestReturningToARunMakesNoCopy(t *testing.T) {
 	t.Parallel()
 	ways := map[string]func(*pagetest.Tab) *pagetest.Tab{
@@ -90,6 +91,8 @@ func TestLookingAtARunInASecondTabDeletesNoOther(t *testing.T) {
 		b.NoLocks = noLocks
 		x, ids := inNewestOfEight(t, b)
 		y := b.Open(t, x.Run, "")
+		y.Act(action.SetView, "messages")
+		y.Send(app.SaveNow{})
 		x.Work(2)
 		require.NoError(t, y.Back(3))
 		y.Send(app.SaveNow{})

@@ -36,6 +36,8 @@ type Record struct {
 	Event   int    `json:"event"`   // the number of the current event, from 1
 	Total   int    `json:"total"`   // the number of events on the current branch
 	Title   string `json:"title"`   // the name of the run's file or lesson; "" if it has none
+	// Events is the number of events on all branches. Earlier releases didn't save it.
+	Events int `json:"events,omitempty"`
 	// End is the last event of the current branch, which Run doesn't tell if the branches part after the current event.
 	End history.EventID `json:"end,omitempty"`
 	// Untouched means that the user has not done anything in the run.
@@ -58,6 +60,9 @@ type Record struct {
 }
 
 const recordVersion = 1
+
+// IsFreePlay reports whether the run belongs to no lesson and no challenge.
+func (r Record) IsFreePlay() bool { return r.Lesson == "" && r.Attempt == nil }
 
 // KnowsLessonEvents reports whether the lesson's events can be told from the reader's own. Earlier releases saved no Commands.
 func (r Record) KnowsLessonEvents() bool { return !r.OwnEvents || r.Commands > 0 }

@@ -56,12 +56,12 @@ func (m *Model) ByID(id action.ID) (action.Action, bool) {
 	return action.Action{}, false
 }
 
-// steps start from the event on screen, even if a compaction is about to be shown.
-var steps = []action.ID{action.Next, action.NextEvent, action.Back, action.PreviousEvent, action.StoryPrevious}
+// stepActions move from the event on screen, so Run must not show a pending compaction first.
+var stepActions = []action.ID{action.Next, action.NextEvent, action.Back, action.PreviousEvent, action.StoryPrevious}
 
 // Run runs an action, or opens its form if it needs values. An action that is not possible now does nothing.
 func (m *Model) Run(act action.Invocation) error {
-	if !slices.Contains(steps, act.ID) {
+	if !slices.Contains(stepActions, act.ID) {
 		if err := m.session.ShowCompaction(); err != nil {
 			return err
 		}

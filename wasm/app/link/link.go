@@ -67,7 +67,7 @@ func WithView(fragment, view string) string {
 	return fragment + "." + view
 }
 
-// View returns the name that WithView has appended to a link to a run, or "".
+// View returns the text after the run in a link to a run. It begins with the name that WithView has appended, if there is one.
 func View(fragment string) string {
 	_, rest := normalise(fragment)
 	length, data, _ := strings.Cut(rest, ".")

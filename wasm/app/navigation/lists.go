@@ -19,6 +19,7 @@ import (
 type waitingLink struct {
 	fragment string
 	previous string    // the ID of the run that was open before; "" if there is none to offer
+	retry    *Location // the saved run that Back, Forward or a button was returning to; nil for a plain link
 	failedAt *Location // where the user was when the list failed; the address keeps the link for as long as they stay there
 }
 
@@ -88,7 +89,15 @@ func (m *Model) offerReload(fragment string) bool {
 		return false
 	}
 	here := m.Location()
-	m.destination, m.link = nil, waitingLink{fragment: fragment, failedAt: &here}
+	m.destination, m.link = nil, waitingLink{fragment: fragment, retry: m.destination, failedAt: &here}
 	m.notices.ShowError(err, notice.NewButton("Reload", action.ReloadLink, ""))
 	return true
+}
+
+// reloadLink tries again to open the link whose list has failed to load.
+func (m *Model) reloadLink() error {
+	if at := m.link.retry; at != nil {
+		return m.Return(*at)
+	}
+	return m.OpenLink(m.link.fragment)
 }

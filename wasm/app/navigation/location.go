@@ -76,7 +76,7 @@ func (v *Visit) ReturnTo(at Location) {
 		at.Run = v.Run // This tab's latest attempt goes on from the earlier ones.
 	}
 	isSaved := v.savedRun(at.Run).Value != ""
-	if isSaved || !isFreePlay(last) {
+	if isSaved || !last.IsFreePlay() {
 		v.Run = at.Run
 	}
 	v.Fragment, v.Home = cmp.Or(at.link(), v.Fragment), false
@@ -134,7 +134,7 @@ func (m *Model) OnReturned(e autosave.Entry, locked bool) error {
 	case at.Fragment != "":
 		return transaction.NoRollback(m.openLink(at.Fragment, ""))
 	}
-	return transaction.NoRollback(m.goToFreePlay())
+	return transaction.NoRollback(m.openPlayLink())
 }
 
 // reopen resumes a saved run, and reports whether that worked. If another tab has the run open, this one shows a copy, which takes

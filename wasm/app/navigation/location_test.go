@@ -106,3 +106,20 @@ func TestBackToAChallengeKeepsItsLaterMoves(t *testing.T) {
 	x.Send(app.Return(places[0]))
 	require.Equal(t, 2, x.Challenges.Attempt().Count)
 }
+
+func TestReloadAfterAFailedListReturnsToTheExperiment(t *testing.T) {
+	t.Parallel()
+	b := pagetest.NewBrowser()
+	old := b.Open(t, "", "lesson.first-election.3", pagetest.WithoutMotion)
+	old.Act(action.Crash, "1")
+	old.Close()
+	x := b.Open(t, "", "", pagetest.WithoutMotion)
+	x.Course.Lessons = nil
+	x.Send(app.Return(old.Navigation.Location()))
+	x.Send(app.FileFetched{Path: web.LessonsIndex, Error: "offline"})
+	require.True(t, x.Navigation.IsLoading(), "the address stays")
+	x.Act(action.ReloadLink)
+	x.Send(app.FileFetched{Path: web.LessonsIndex, Content: pagetest.AsJSON(t, pagetest.CourseLessons)})
+	require.Equal(t, old.Navigation.Location(), x.Navigation.Location())
+	require.Equal(t, old.TraceHash(), x.TraceHash())
+}

@@ -132,7 +132,7 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		m.showRefusal(e.ID, record.Run, err)
 		return
 	}
-	if isFreePlay(record) {
+	if record.IsFreePlay() {
 		m.RestoreView(record.View)
 	}
 	if divergence != nil { // The saved run stays complete, and the part that this release can open becomes another run.
@@ -144,7 +144,7 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 	} else {
 		m.autosave.Resume(e, record, lock)
 	}
-	if isFreePlay(record) && record.Untouched && record.Title == "" { // It stands in for the first cluster.
+	if record.IsFreePlay() && record.Untouched && record.Title == "" { // It stands in for the first cluster.
 		m.homeGeneration = m.session.Generation
 	}
 	switch {
@@ -163,8 +163,6 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		m.showRunNotice(text, append(buttons, notice.NewButton("Start a fresh one", action.StartOver, ""))...)
 	}
 }
-
-func isFreePlay(r autosave.Record) bool { return r.Lesson == "" && r.Attempt == nil }
 
 // showRefusal says why a saved run cannot be opened, and offers it as a file.
 func (m *Model) showRefusal(id string, run []byte, err error) {

@@ -95,7 +95,7 @@ func (m *Model) startRun(v Visit) error {
 	m.autosave.MarkUntouched()
 
 	last := v.lastRun()
-	if record, err := last.Read(); v.Fragment == PlayLink && err == nil && isFreePlay(record) {
+	if record, err := last.Read(); v.Fragment == PlayLink && err == nil && record.IsFreePlay() {
 		v.Fragment = "" // This tab's own run comes first.
 	}
 	switch {

@@ -97,7 +97,7 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	}
 	m.autosave.SetTitle(s.Bookmark().Title)
 	m.course.FetchChallenges(m.window) // They give a challenge its number, and a result something to be compared with.
-	if m.course.EncodeAchievements() != "" {
+	if hasProgress := m.course.EncodeAchievements() != ""; hasProgress {
 		m.course.FetchLessons(m.window) // The reader may have come from a lesson, and then the next one is offered.
 	}
 	m.CompareResult()

@@ -102,11 +102,15 @@ type NextLink struct {
 }
 
 // NextLinks returns the links that follow a challenge, the main one first. If the reader has read the lesson that ends in the challenge,
-// but not the next one, that lesson comes first, and should also be offered before the challenge is solved. The other way is the next
-// challenge. The list may be empty.
+// that is the next unread lesson or the end of the hour, which should also be offered before the challenge is solved. The other way is
+// the next challenge. The list may be empty.
 func (m *Model) NextLinks(name string) (links []NextLink) {
 	lesson := m.Challenge(name).After
-	switch next := m.NextLesson(lesson); {
+	next := m.NextLesson(lesson)
+	for next.IsShort && m.hasRead(next.Name) && !m.EndsPath(next.Name) {
+		next = m.NextLesson(next.Name)
+	}
+	switch {
 	case next.Name == "" || !m.hasRead(lesson):
 	case m.EndsPath(lesson):
 		links = append(links, NextLink{action.Invocation{ID: action.ShowEnding}, "Finish the hour", "That was Raft."})

@@ -161,7 +161,7 @@ func TestLinkToAStepThatALessonHasNot(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: action.Next}))
 	require.Error(t, m.Update(app.OpenLink{Fragment: "nothing"}))
 	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + name + ".999"}))
-	require.Empty(t, m.Notices.Current, "the earlier message is gone, and the lesson is not there yet")
+	require.Equal(t, notice.Notice{Text: "The link will open as soon as the course has loaded."}, m.Notices.Current, "the earlier message is gone, and the lesson is not there yet")
 	require.NoError(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Content: content}))
 	require.Equal(t, "This lesson has no step “999”."+last+" This run came from a link. Your earlier run is saved.", m.Notices.Current.Text)
 	require.Equal(t, []string{"open-kept"}, pagetest.Buttons(m.Notices.Current))
