@@ -31,7 +31,7 @@ func findIframeID() string {
 	return "." + newTabID()
 }
 
-// describeIframePlace returns the page around this iframe, and its position there. It returns "" if that page is on another origin,
+// describeIframePlace returns the page around this iframe, and its position and id there. It returns "" if that page is on another origin,
 // unless player.js has put both into the iframe's name.
 func describeIframePlace() string {
 	window := js.Global()
@@ -45,7 +45,7 @@ func describeIframePlace() string {
 	for i := range parent.Length() {
 		if parent.Index(i).Equal(window) {
 			page, _, _ := strings.Cut(addressOf(parent), "#")
-			return fmt.Sprint(i, " ", page)
+			return fmt.Sprint(i, " ", page, " ", window.Get("frameElement").Get("id").String())
 		}
 	}
 	return ""

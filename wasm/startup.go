@@ -8,6 +8,7 @@ import (
 	"syscall/js"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/settings"
@@ -15,11 +16,16 @@ import (
 )
 
 // loadLists loads the lists of the course that the page needs in order to start, however long that takes. The loading screen stays
-// meanwhile, and the user may change the address. Only the main goroutine may call it: blocking in a callback would deadlock.
+// meanwhile. Only the main goroutine may call it: blocking in a callback would deadlock.
 func (p *page) loadLists() error {
 	p.awaitsList = true
-	for {
-		path, err := p.model.Navigation.MissingList(readVisit())
+	p.on(js.Global(), "popstate", func(*event) {
+		if p.awaitsList { // The user has gone back, or opened another link, which may not need the list.
+			js.Global().Get("location").Call("reload")
+		}
+	})
+	for visit := readVisit(); ; {
+		path, err := p.model.Navigation.MissingList(visit)
 		if path == "" || err != nil {
 			p.awaitsList = err != nil // After a failure, nothing may be drawn over its message.
 			return err
@@ -103,6 +109,11 @@ func (p *page) start() {
 		}
 	})
 	p.on(js.Global(), "pagehide", func(*event) { p.update(app.SaveNow{}) })
+	p.on(js.Global(), "storage", func(e *event) { // If another tab has changed the run, this one needs its copy before a reload.
+		if e.Underlying().Get("key").String() == autosave.KeyPrefix+p.locks.current.run {
+			p.update(app.SaveNow{})
+		}
+	})
 	p.unlockWhileCached()
 }
 

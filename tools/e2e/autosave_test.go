@@ -327,7 +327,7 @@ func TestSlowWithoutLocksOnlyTwoTabsMakeACopy(t *testing.T) {
 	q := p.openSibling(reducedMotion, withoutLocks, func(q *page) { q.duplicate(id) })
 	q.callText("do", "crash 1")
 	save(q)
-	p.WaitUntil(t, "JSON.parse(localStorage["+quoted(t, "glassraft.run."+id)+"]).total > glassraft.frame().total")
+	p.waitText("banner-text", "Another tab has changed this run")
 	p.callText("do", "crash 2")
 	first, second := p.position(), q.position()
 	p.reload()

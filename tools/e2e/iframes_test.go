@@ -116,4 +116,8 @@ func TestSlowAFrameWithPlayOpensNoOtherFramesRun(t *testing.T) {
 	require.Equal(t, "null", p.inFrame(0, crashes))
 	p.leaveBy("history.back()")
 	require.Equal(t, "crash 1", p.inFrame(0, crashes))
+
+	nextSlide := strings.Replace(iframeOf("#play"), "<iframe", `<iframe id="next"`, 1)
+	evaluate[any](p, `void (document.querySelector("iframe").outerHTML = `+quoted(t, nextSlide)+`)`)
+	require.Equal(t, "null", p.inFrame(0, crashes))
 }

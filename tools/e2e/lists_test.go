@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -97,4 +98,23 @@ func TestSlowALinkOutlivesAFailedList(t *testing.T) {
 			p.WaitUntil(t, row.isOpen)
 		})
 	}
+}
+
+func TestSlowAnotherAddressLeavesAFailedList(t *testing.T) {
+	t.Parallel()
+	harness, err := startOnce()
+	require.NoError(t, err)
+	loads := make(chan bool, 9)
+	p := &page{harness.NewTab(t, e2e.Overrides{"/" + web.LessonsIndex: http.NotFound, "/loaded": func(http.ResponseWriter, *http.Request) { loads <- true }}), t}
+	p.Preload(t, `if (location.hash === "#play") addEventListener("load", () => fetch("loaded"));`)
+	p.Navigate(t, p.URL+"#lesson.a-write")
+	p.WaitFailure(t)
+	evaluate[any](p, `void setTimeout(() => location.hash = "play")`)
+	select {
+	case <-loads:
+	case <-time.After(2 * time.Minute): // This only ends a test that hangs.
+		require.Fail(t, "the page has not loaded the new address")
+	}
+	p.WaitReady(t)
+	require.Len(t, p.frame().Nodes, 5)
 }

@@ -207,8 +207,11 @@ func (m *Model) DueIn() (ms int64, dirty bool) {
 	return max(0, m.savedMs+interval-m.window.Now()), true
 }
 
-// Flush saves the run now, if DueIn says that there is anything to save.
+// Flush saves the run now, if DueIn says that there is anything to save, or another tab has changed it.
 func (m *Model) Flush() {
+	if m.locked {
+		m.copyIfChangedElsewhere()
+	}
 	if _, dirty := m.DueIn(); dirty {
 		m.Save()
 	}
@@ -228,12 +231,7 @@ func (m *Model) Save() {
 	if !m.isDirty() {
 		return
 	}
-	if m.isChangedElsewhere() {
-		m.continueAsCopy()
-		if !m.window.Embedded {
-			m.notices.Show("Another tab has changed this run, so this tab continues with a copy.")
-		}
-	}
+	m.copyIfChangedElsewhere()
 	m.writeStartMs = m.window.Now()
 	record := m.record()
 	record.Run = m.Bytes()

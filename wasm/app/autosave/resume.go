@@ -62,6 +62,16 @@ func (m *Model) isChangedElsewhere() bool {
 	return !hasSameEvents || !theirs.IsFreePlay()
 }
 
+func (m *Model) copyIfChangedElsewhere() {
+	if !m.isChangedElsewhere() {
+		return
+	}
+	m.continueAsCopy()
+	if !m.window.Embedded {
+		m.notices.Show("Another tab has changed this run, so this tab continues with a copy.")
+	}
+}
+
 // continueAsCopy leaves the stored run to another tab. The copy takes no saved run's place until it has an event of its own.
 func (m *Model) continueAsCopy() {
 	if m.saved.events == m.State().events {

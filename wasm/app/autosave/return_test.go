@@ -134,3 +134,14 @@ func TestLeavingAnUntouchedRunKeepsWhatAnotherTabMadeOfIt(t *testing.T) {
 	x.Act(action.StartOver)
 	require.Equal(t, y.TraceHash(), y.Again().TraceHash())
 }
+
+func TestWithoutLocksATabKeepsItsPlaceWhenAnotherGoesOn(t *testing.T) {
+	t.Parallel()
+	b := pagetest.NewBrowser()
+	b.NoLocks = true
+	x, ids := inNewestOfEight(t, b)
+	y := b.Open(t, x.Run, "")
+	y.Work(5)
+	require.Equal(t, x.TraceHash(), x.Again().TraceHash())
+	require.ElementsMatch(t, ids, freePlayRuns(y))
+}
