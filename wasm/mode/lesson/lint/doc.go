@@ -7,7 +7,7 @@
 // rule can only add a note.
 //
 // Read lint.go first (all rules of a lesson), then run.go and tries.go (those that need the run), steps.go and claims.go (those
-// that read the texts), task.go (goals), figures.go (measured values), directions.go ("card" and "show") and challenge.go.
+// that read the texts), task.go (goals), figures.go (measured values), directions.go ("card" and "show"), requests.go and challenge.go.
 //
 //	for _, finding := range lint.Check(ctx, file) {
 //		fmt.Println(finding)

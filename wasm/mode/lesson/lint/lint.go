@@ -51,6 +51,7 @@ func Check(ctx context.Context, file *script.File) []Finding {
 	default:
 		list = append(Lesson(file), checkDirections(file)...)
 	}
+	list = append(list, checkRequests(file)...)
 	slices.SortStableFunc(list, func(a, b Finding) int { return a.Line - b.Line })
 	return list
 }

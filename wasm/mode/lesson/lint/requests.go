@@ -1,0 +1,53 @@
+package lint
+
+import (
+	"fmt"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/script"
+	"glassraft/core/view"
+	"glassraft/wasm/english"
+)
+
+// checkRequests returns a note for each proposal that the key-value store rejects. The page shows x=5 for "set x 5", so authors
+// often write that.
+func checkRequests(file *script.File) (notes []Finding) {
+	if file.Config.Machine != core.MachineKV {
+		return nil
+	}
+	for _, c := range file.Commands {
+		for _, request := range proposedBy(c.Action) {
+			if err := view.CheckRequest(request); err != nil {
+				text := fmt.Sprintf("the store rejects %q, so it changes nothing (%v); write it like: set x 5", english.Clip(request, 60), err)
+				notes = append(notes, Finding{Line: c.Line, Text: text, IsNote: true})
+			}
+		}
+	}
+	return notes
+}
+
+// proposedBy returns the requests that a command proposes, also in the options of a try.
+func proposedBy(action script.Action) (requests []string) {
+	addLine := func(line string) {
+		parsed, _ := script.ParseCommand(line) // It is nil after an error, which the run reports.
+		requests = append(requests, proposedBy(parsed)...)
+	}
+	switch a := action.(type) {
+	case script.Do:
+		if propose, is := a.Event.(core.Propose); is {
+			requests = append(requests, propose.Request)
+		}
+	case script.OfLeader: // Which node leads doesn't matter here.
+		if strings.HasPrefix(a.Command, "propose ") && strings.Fields(a.Command)[1] == "leader" {
+			addLine(strings.Replace(a.Command, "leader", "1", 1))
+		}
+	case script.Try:
+		for _, option := range a.Options {
+			for _, line := range option.Commands {
+				addLine(line)
+			}
+		}
+	}
+	return requests
+}
