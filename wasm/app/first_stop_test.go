@@ -114,3 +114,12 @@ func TestAWriteThatIsSentTwiceTakesEffectOnce(t *testing.T) {
 		require.Equal(t, action.ProposeTwice, m.Dispatcher.Matches()[0].Action.ID, query)
 	}
 }
+
+func TestClosingThePageKeepsACompaction(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Leading(t)
+	m.Appearance.ReducedMotion = false
+	pagetest.Send(t, m, app.Act{ID: action.Snapshot, Arg: "1"})
+	pagetest.Send(t, m, app.SaveNow{})
+	require.EqualValues(t, 2, m.Session.Frame.Nodes[0].Log.Compacted.Index)
+}

@@ -108,7 +108,8 @@ func play(t *testing.T, text, view string, step action.ID) {
 	var painter scene.Painter // One for the whole run, so that stale groups would show.
 	require.NoError(t, m.Seek(1))
 	for range events {
-		if m.Update(app.Act{ID: step}) != nil || h.Depth(h.At()) > len(events) {
+		require.NoError(t, m.Update(app.Act{ID: step}))
+		if h.Depth(h.At()) > len(events) {
 			break
 		}
 		if h.Depth(h.At()) > twin.Events() {
