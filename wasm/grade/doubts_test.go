@@ -2,6 +2,8 @@ package grade_test
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"testing"
 
 	"glassraft/wasm/grade"
@@ -104,4 +106,25 @@ func TestATableThatEndsInsideATagIsRefused(t *testing.T) {
 	const class = `<table><tr><th>Name<th>Exam<tr><td>Ann Lee<td class="a>81<tr><td>Sam Roe<td>64</table>`
 	_, err := grade.Grade(grade.Input{Class: files("class.html", class)})
 	require.ErrorContains(t, err, "is never closed")
+}
+
+func TestAStudentWithoutAResultGetsANoteIfOneNamesTheirTeam(t *testing.T) {
+	t.Parallel()
+	const teams = "Name,Team\nAnn Lee,Red\nLi Chen,Red\nMia Cole,Blue\nDana Rew,Blue\nSam Roe,Green\nKim Oak,Green\n"
+	book := bookOf(t, teams, slices.Concat(solvedBy(t, "Red.txt", "Ann Lee"), solvedBy(t, "Red-again.txt", "Li Chen"), solvedBy(t, "Blue.txt", "Mia Cole"))...)
+	require.Equal(t, "yyyN--", marks(book))
+	require.Contains(t, book.Students[3].Note, "Blue.txt names this student's group, “Blue”")
+
+	large := teams
+	for _, letter := range "abcdefghijk" {
+		large += fmt.Sprintf("Bo Diaz%c,Green\n", letter)
+	}
+	require.Equal(t, "----yN"+strings.Repeat("N", 11), marks(bookOf(t, large, solvedBy(t, "team green.txt", "Sam Roe")...)))
+}
+
+func TestANicknameThatIsAClassmatesLoginGetsANote(t *testing.T) {
+	t.Parallel()
+	book := bookOf(t, "Name,Login\nSam Tan,stan\nStanley Okafor,sokafor\nAnn Lee,alee\n",
+		slices.Concat(solvedBy(t, "homework-stan.txt", "Stan"), solvedBy(t, "homework-ann-lee.txt", "Ann Lee"))...)
+	require.True(t, book.Students[0].NeedsLook)
 }

@@ -23,10 +23,11 @@ type checked struct {
 type gradebook struct {
 	class       *roster
 	assignments []assignment
-	isFilled    bool         // the teacher has chosen the columns, and gets their own file back
-	handedIn    [][]*checked // by student
-	concerning  [][]*checked // by student: what doesn't count for them, although a clue fits them
-	open        []*checked   // what could be anybody's
+	isFilled    bool                // the teacher has chosen the columns, and gets their own file back
+	handedIn    [][]*checked        // by student
+	concerning  [][]*checked        // by student: what doesn't count for them, although a clue fits them
+	open        []*checked          // what could be anybody's
+	byPhrase    map[string]*checked // the first result that has some consecutive words, which are run together
 	seeds       map[solution][]int
 }
 
@@ -46,6 +47,7 @@ func (r *reader) makeGradebook(k *roster, set *challenges, results []checked) *t
 		isFilled:   slices.ContainsFunc(r.Fills, func(f table.Fill) bool { return f.Column != "" }),
 		handedIn:   make([][]*checked, len(k.students)),
 		concerning: make([][]*checked, len(k.students)),
+		byPhrase:   map[string]*checked{},
 		seeds:      map[solution][]int{},
 	}
 	book := &table.Gradebook{Columns: k.offerGradeColumns()}
@@ -101,6 +103,9 @@ func (g *gradebook) handIn(r *checked) {
 	}
 	if r.match.isOpen {
 		g.open = append(g.open, r)
+	}
+	if len(g.class.groupsOf) > 0 && r.isResult() {
+		g.indexPhrases(r)
 	}
 }
 
@@ -159,6 +164,9 @@ func (g *gradebook) grade(i int) table.Student {
 	row.HasNothing = len(g.handedIn[i]) == 0 && !slices.ContainsFunc(g.concerning[i], isUnmatched)
 	if row.HasNothing && len(g.open) > 0 {
 		row.HasNothing, notes = false, append(notes, g.describeOpen())
+	}
+	if note := g.describeGroupsResult(i); row.HasNothing && note != "" {
+		row.HasNothing, notes = false, append(notes, note)
 	}
 	row.Total, row.NeedsLook = formatPoints(total), len(notes) > 0
 	if row.HasNothing {

@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -131,4 +132,29 @@ func (g *gradebook) describeOpen() string {
 		return say.Fill("No result was found, but {source} could be this student's.", g.open[0].row.Source)
 	}
 	return say.Fill("No result was found, but one of {count} unclear uploads could be this student's.", len(g.open))
+}
+
+// indexPhrases records the phrases of a result's path, row and signature that could be the name of a group.
+func (g *gradebook) indexPhrases(r *checked) {
+	const nameWordsMax = 6
+	for _, text := range []string{r.path, r.cells, r.typedName()} {
+		all := words(text[:min(len(text), scanBytesMax)])
+		for first := range all {
+			for end := first + 1; end <= min(first+nameWordsMax, len(all)); end++ {
+				phrase := strings.Join(all[first:end], "")
+				g.byPhrase[phrase] = cmp.Or(g.byPhrase[phrase], r)
+			}
+		}
+	}
+}
+
+// describeGroupsResult returns the note for a student without a result, if one names their group. Whether groups hand in together is
+// a guess, so the teacher must decide. Otherwise it returns "".
+func (g *gradebook) describeGroupsResult(student int) string {
+	for _, name := range g.class.groupsOf[student] {
+		if r := g.byPhrase[strings.Join(words(name), "")]; r != nil {
+			return say.Fill("No result was found, but {source} names this student's group, “{group}”.", r.row.Source, quoted(name))
+		}
+	}
+	return ""
 }

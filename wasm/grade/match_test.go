@@ -80,7 +80,7 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 		"a late upload":         {uploads: []string{"roesam_LATE_11_5001_a.txt", "Sam Roe"}, want: "---Y-", note: "marked as late"},
 		"a team":                {uploads: []string{"Team Blue_305_assignsubmission_file/a.txt", zoe}, want: "YY---", note: "each member of “Team Blue”"},
 		"a team in any folder":  {uploads: []string{"teamred 41872/a.txt", "", "roe/a.txt", ""}, want: "--YYy"},
-		"a team's folder":       {uploads: []string{"Team Blue/a.txt", zoe, "Team Blue/wchen3.txt", "", "Team Red/b.txt", "Sam Roe"}, want: "Yy-Y-"},
+		"a team's folder":       {uploads: []string{"Team Blue/a.txt", zoe, "Team Blue/wchen3.txt", "", "Team Red/b.txt", "Sam Roe"}, want: "YyNY-"},
 		"an archive like an attempt": {
 			archive: "gradebook_CS451-F26_Raft_2026-10-12-09-30-05.zip",
 			uploads: []string{"HW_zodeg" + attempt, "", "HW_wchen8" + attempt, ""}, want: "y-y--",

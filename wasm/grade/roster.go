@@ -16,6 +16,7 @@ type roster struct {
 	byName   index // by nameKeys
 	byWord   index
 	groups   map[string]clue     // by the words of their names, run together
+	groupsOf map[int][]string    // the names of each student's groups, also of those that are too large for a team
 	scanned  map[string][]clue   // caches scanAll
 	spelt    map[string]spelling // caches withSpelling
 	closest  map[string]likeness // caches likenessOf
@@ -84,6 +85,7 @@ func newRoster(k *class) *roster {
 		byName:   index{},
 		byWord:   index{},
 		groups:   map[string]clue{},
+		groupsOf: map[int][]string{},
 		scanned:  map[string][]clue{},
 		spelt:    map[string]spelling{},
 		closest:  map[string]likeness{},
@@ -136,16 +138,13 @@ const (
 	groupsMax = 20_000
 )
 
-// addGroups adds the values of a column as groups, if it divides the class into small ones. Grades and remarks do so, too, so the heading
-// or the value must say that it is a group.
+// addGroups adds the values of a column as groups, if it divides the class. Grades and remarks do so, too, so the heading or the
+// value must say that it is a group. Only small groups become clues, because large ones don't hand in together.
 func (r *roster) addGroups(column int) {
 	members, largest := index{}, 0
 	for i, row := range r.rows {
 		members.add(i, row.cell(column))
 		largest = max(largest, len(members[row.cell(column)]))
-		if largest > teamSizeMax {
-			return
-		}
 	}
 	if largest < 2 || largest == len(r.rows) {
 		return
@@ -163,7 +162,10 @@ func (r *roster) addGroups(column int) {
 			name = r.label(column) + " " + name // as in "Group 3"
 		}
 		key := strings.Join(words(name), "")
-		if r.groups[key].students == nil {
+		for _, student := range members[row.cell(column)] {
+			r.groupsOf[student] = append(r.groupsOf[student], name)
+		}
+		if largest <= teamSizeMax && r.groups[key].students == nil {
 			r.groups[key] = clue{kind: kindGroup, text: name, students: members[row.cell(column)], column: column}
 		}
 	}
