@@ -7,6 +7,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/fsm"
+	"glassraft/wasm/english"
 )
 
 // parseRequest returns the request that the user has typed: a command of the key-value machine, or its short form as the
@@ -20,10 +21,32 @@ func parseRequest(text string) (string, error) {
 	if ok && command.Verb == fsm.Append && command.Value[0] == '+' {
 		return "", say.Error("Values are text: x=5 sets, x+a appends.")
 	}
-	if ok && view.CheckRequest(session+command.String()) == nil {
-		return session + command.String(), nil
+	request := session + command.String()
+	isValid := ok && view.CheckRequest(request) == nil
+	suggestion := say.Verbatim(english.Clip(request, suggestionLettersMax))
+	switch {
+	case ok && session != "" && view.CheckRequest(session+"get x") != nil:
+		return "", say.Error("A session needs a short name in plain English letters and a number from 1, as in @anna/1 x=5.")
+	case !isValid, strings.HasPrefix(command.Key, "@"):
+		return "", say.Error("Write it like this: x=5, get x, del x or @anna/1 x=5.")
+	case namesSeveralKeys(command):
+		return "", say.Error("Write one key at a time, or type: {request}", suggestion)
+	case command.Verb == fsm.Set && strings.TrimRight(command.Key, operators) != command.Key:
+		return "", say.Error("Values are text. Write x=5, or type: {request}", suggestion)
 	}
-	return "", say.Error("Write it like this: x=5, get x, del x or @anna/1 x=5.")
+	return request, nil
+}
+
+const (
+	separators           = " \t,;，；、\u3000"
+	operators            = "-*/%!<>&|^~?."
+	suggestionLettersMax = 80
+)
+
+// namesSeveralKeys reports whether a short form could mean more than one write, as x=1, y=2 and x,y=1,2 do.
+func namesSeveralKeys(c fsm.Command) bool {
+	at := strings.IndexAny(c.Value, separators)
+	return strings.ContainsAny(c.Key, separators) || at >= 0 && strings.ContainsAny(c.Value[at:], "=＝")
 }
 
 // cutSession splits "@anna/1 x=1" into "@anna/1 " and the rest. The session is "" if there is none.
