@@ -7,6 +7,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/narration/stop"
 )
 
 // RequestsMax limits the requests that a situation looks back on.
@@ -16,6 +17,7 @@ const RequestsMax = 1000
 type clientTally struct {
 	requests, givenUp int
 	writes            []Write // those that were answered
+	timeout           span    // of the clients that gave up
 }
 
 // tallyClients returns the zero value while a client is busy, or once the reader has sent a request after them.
@@ -33,37 +35,74 @@ func (f *facts) tallyClients() (t clientTally) {
 	if len(requests) == 0 || requests[0].Client == 0 {
 		return t
 	}
+	options := f.clientOptions()
+	t.timeout.least = core.Never
 	for _, o := range requests {
 		if isCounted(o) {
 			t.requests++
 			if o.Outcome != core.Answered {
-				t.givenUp++
+				timeout := options[o.Client-1].Timeout
+				t.givenUp, t.timeout = t.givenUp+1, span{min(t.timeout.least, timeout), max(t.timeout.most, timeout)}
 			}
 		}
 	}
-	if t.givenUp == 0 && f.History.Depth(f.leaderCrash) > requests[0].Event { // They would seem to have survived that crash.
+	hasActedSince := f.History.Depth(stop.SpellOf(f.History).Action) > requests[0].Event
+	if t.givenUp == 0 && hasActedSince { // They would seem to have survived a later fault.
 		return clientTally{}
 	}
 	t.writes = slices.DeleteFunc(slices.Clone(f.Writes), func(w Write) bool { return !isCounted(w.Operation) })
 	return t
 }
 
+// clientOptions returns the options of all clients, in the order of their IDs.
+func (f *facts) clientOptions() (options []core.ClientOptions) {
+	for _, id := range f.History.Line()[:f.Frame.Event] {
+		if f.History.Mark(id).Kind == core.KindAddClients {
+			added := f.History.Event(id).(core.AddClients)
+			options = append(options, slices.Repeat([]core.ClientOptions{added.Options}, added.Count)...)
+		}
+	}
+	return options
+}
+
+// describeClients says how the clients fared. A write through a follower takes an extra round trip, so those are counted separately.
 func (f *facts) describeClients() say.Text {
-	t := f.clients
-	if t.requests == 0 {
+	var atLeader, throughFollower []Write
+	for _, w := range f.clients.writes {
+		if f.History.Mark(f.History.Line()[w.Asked-1]).Role == core.Leader {
+			atLeader = append(atLeader, w)
+		} else {
+			throughFollower = append(throughFollower, w)
+		}
+	}
+	text := f.clients.describeGivenUp()
+	if n := len(atLeader); n > 0 {
+		median, longest := medianAndLongest(atLeader)
+		text = say.Sentences(text, say.Count(n, "{n} write was answered at the leader: median {median}, longest {longest}.",
+			"{n} writes were answered at the leader: median {median}, longest {longest}.", median, longest))
+	}
+	if n := len(throughFollower); n > 0 {
+		median, longest := medianAndLongest(throughFollower)
+		text = say.Sentences(text, say.Count(n, "{n} write went through a follower: median {median}, longest {longest}.",
+			"{n} writes went through a follower: median {median}, longest {longest}.", median, longest))
+	}
+	return text
+}
+
+func medianAndLongest(writes []Write) (median, longest say.Text) {
+	times, n := sortedTimes(writes), len(writes)
+	return Duration((times[(n-1)/2] + times[n/2]) / 2), Duration(times[n-1])
+}
+
+func (t clientTally) describeGivenUp() say.Text {
+	if t.givenUp == 0 {
 		return ""
 	}
 	text := say.Count(t.requests, "The clients gave up on {count} of {n} request.", "The clients gave up on {count} of {n} requests.", t.givenUp)
 	if t.requests == RequestsMax {
 		text = say.Fill("The clients gave up on {count} of their latest {total} requests.", t.givenUp, t.requests)
 	}
-	times := sortedTimes(t.writes)
-	if n := len(times); n > 0 {
-		median, longest := Duration((times[(n-1)/2]+times[n/2])/2), Duration(times[n-1])
-		text = say.Sentences(text, say.Count(n, "{n} write was answered: median {median}, longest {longest}.",
-			"{n} writes were answered: median {median}, longest {longest}.", median, longest))
-	}
-	return text
+	return say.Sentences(text, say.Fill("Their timeout is {timeout}.", t.timeout.text()))
 }
 
 // failedClients is the row for a healthy cluster whose simulated clients have given up requests. addCosts gives the numbers.

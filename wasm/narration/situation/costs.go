@@ -35,8 +35,11 @@ func isFar(n *view.Node) bool { return n.Far }
 func (f *facts) addCosts(s *Situation) {
 	s.add(f.describeFailover())
 	s.add(f.describeClients())
+	if f.leader == nil { // The times of earlier writes don't explain that.
+		return
+	}
 	s.Writes = f.writesToCompare()
-	if s.Writes != nil && f.leader != nil && f.nodes(isFar) != nil {
+	if s.Writes != nil && f.nodes(isFar) != nil {
 		s.add(stop.Rehearse(f.History, func() say.Text { return f.describeCopies(s.Writes[len(s.Writes)-1]) }))
 	}
 }
@@ -100,9 +103,9 @@ func (f *facts) describeCopies(w Write) say.Text {
 	}
 	membership := view.Membership(leader.Membership())
 	counted := filter(voters(membership), func(id core.NodeID) bool { return hasAcknowledged[id] })
-	far := say.Count(len(counted), "It wasn’t far then.", "None of them was far then.")
+	far := say.Count(len(counted), "That node wasn’t far away at the time.", "None of those nodes was far away at the time.")
 	if nodes := filter(counted, c.IsFar); nodes != nil {
-		far = say.Count(len(nodes), "Of those, {nodes} was far.", "Of those, {nodes} were far.", english.List(nodes))
+		far = say.Count(len(nodes), "Of those, {nodes} was far away.", "Of those, {nodes} were far away.", english.List(nodes))
 	}
 	return say.Sentences(say.Count(len(counted), "The copy on {nodes} committed {write}.", "The copies on {nodes} committed {write}.", english.List(counted), w.Label()), far)
 }

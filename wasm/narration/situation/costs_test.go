@@ -60,7 +60,7 @@ func TestOnlyAFarMajoritySlowsAWrite(t *testing.T) {
 				times[i] = append(times[i], took)
 				now := rest(t, m)
 				require.True(t, now.IsQuiet)
-				require.Contains(t, now.Sentence, []string{"heartbeats", "x=1. None of them was far", "x=1. Of those, S1 was far"}[i])
+				require.Contains(t, now.Sentence, []string{"heartbeats", "x=1. None of those nodes was far", "x=1. Of those, S1 was far"}[i])
 				require.Equal(t, inMs(took), requests.Chips(&m.Session, requests.Focus{})[0].Took)
 				if far != nil {
 					require.Contains(t, scenetest.TextIn(scene.Draw(m), "times"), inMs(took))

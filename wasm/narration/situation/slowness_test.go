@@ -29,11 +29,11 @@ func TestSlownessGetsNoFalseCause(t *testing.T) {
 	}{
 		"a frozen leader": {
 			commands: "distance 1 far; propose 1 set x 1; run for 1ms; pause 1; run for 2s; resume 1",
-			want:     []string{`agree. The copies on S2 and S3 committed x=1. None of them was far then. \[`}, bars: 1,
+			want:     []string{`agree. The copies on S2 and S3 committed x=1. None of those nodes was far away at the time. \[`}, bars: 1,
 		},
 		"a slow disk beside a far node": {
 			commands: "distance 3 far; disk 1 1%; propose 1 set x 1",
-			want:     []string{`agree. The copies on S2 and S3 committed x=1. Of those, S3 was far. \[`}, bars: 1,
+			want:     []string{`agree. The copies on S2 and S3 committed x=1. Of those, S3 was far away. \[`}, bars: 1,
 		},
 		"a write that is much slower": {
 			commands: "propose 1 set x 1; run for 100ms; disk 3 3%; crash 2; propose 1 set x 2",
@@ -42,13 +42,21 @@ func TestSlownessGetsNoFalseCause(t *testing.T) {
 		"a read through the log": {commands: "distance 3 far; propose 1 set x 1; run for 200ms; propose 1 get x", want: []string{`committed x=1`}, bars: 1},
 		"similar writes":         {commands: "propose 1 set x 1; run for 100ms; propose 1 set x 2", want: []string{`agree`}},
 		"clients": {
-			commands: "add-clients 3 operations=20 reads=25%; run for 5s",
-			want:     []string{`gave up on 0 of 60 requests. \d+ writes were answered`},
+			commands: "add-clients 8 operations=10 reads=25%; run for 5s",
+			want:     []string{`agree. \d+ writes were answered at the leader: median 3\d ms.* through a follower: median 6\d ms`},
+		},
+		"clients before an outage": {
+			commands: "add-clients 2 operations=5; run for 2s; power-cut",
+			want:     []string{`^[^:]*committed[^:]*$`},
+		},
+		"earlier writes without a leader": {
+			commands: "distance 3 far; propose 1 set x 1; run for 200ms; power-cut",
+			want:     []string{`committed`},
 		},
 		"clients that give up": {
 			config:   "election-tick=1000 election-tick-top=2000",
 			commands: "link latency-min-us=260000 latency-max-us=280000; add-clients 1 operations=2 reads=0%; run for 30s",
-			want:     []string{`unanswered. The clients gave up on 2 of 2 requests. \[`},
+			want:     []string{`unanswered. The clients gave up on 2 of 2 requests. Their timeout is 500 ms. \[`},
 		},
 		"a backlog": {
 			commands: "disk 1 1%; disk 2 1%; disk 3 1%; power-cut; restart 1; restart 2; restart 3; run for 10s",
@@ -56,7 +64,7 @@ func TestSlownessGetsNoFalseCause(t *testing.T) {
 		},
 		"slow votes on slow links": {
 			commands: "link latency-min-us=60000 latency-max-us=74000; disk 2 1%; disk 3 1%; crash 1",
-			want:     []string{`takes 100 to 500 ms[^[]*\[Reset the speeds\] \[Use longer`},
+			want:     []string{`takes 100 to 500 ms[^[(]*\[Reset the speeds\] \[Use longer`},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -128,4 +136,11 @@ func commitsAWrite(m *app.Model, value int) bool {
 	return m.Do("run until leader != none within 20s") == nil &&
 		m.Do(fmt.Sprint("propose leader set x ", value)) == nil &&
 		m.Do(fmt.Sprintf("run until leader.value(x) = %d within 5s", value)) == nil
+}
+
+func TestAnUnchangedValueIsNotStale(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Leading(t)
+	doAll(t, m, "partition 1; campaign 2; stabilize; read 1 x")
+	require.NotContains(t, rest(t, m).Sentence, "stale")
 }

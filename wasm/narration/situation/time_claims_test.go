@@ -47,12 +47,13 @@ func (w witness) requireBars(writes []situation.Write) {
 	}
 }
 
-// clients returns the sorted times of the clients' answered writes, and counts their requests.
-func (w witness) clients() (times []core.Time, requests, givenUp int) {
-	began, isRead := map[core.ClientID]core.Time{}, map[core.ClientID]bool{}
+// clients returns the sorted times of the clients' writes that were answered at a leader, or else of the others. It also counts all requests.
+func (w witness) clients(atLeader bool) (times []core.Time, requests, givenUp int) {
+	began, isRead, askedLeader := map[core.ClientID]core.Time{}, map[core.ClientID]bool{}, map[core.ClientID]bool{}
 	w.eachEffect(func(c *core.Cluster, fx core.Effect) {
 		switch fx := fx.(type) {
 		case core.ClientSent:
+			askedLeader[fx.Client] = c.Nodes()[fx.Node-1].Up() && c.Nodes()[fx.Node-1].IsLeader()
 			if fx.Attempt == 1 {
 				began[fx.Client], isRead[fx.Client] = c.Now(), fx.Read || strings.Contains(fx.Request, " get ")
 			}
@@ -60,7 +61,7 @@ func (w witness) clients() (times []core.Time, requests, givenUp int) {
 			requests++
 			if fx.Result.Outcome != core.Answered {
 				givenUp++
-			} else if !isRead[fx.Client] {
+			} else if !isRead[fx.Client] && askedLeader[fx.Client] == atLeader {
 				times = append(times, c.Now()-began[fx.Client])
 			}
 		}
@@ -103,7 +104,7 @@ var timeClaims = map[string]func(w witness, s []string){
 		}
 		w.InDelta(int64(end-w.Now()), int64(duration(s[2][:len(s[2])-3], "ms")), float64(rounding))
 	},
-	`The cop\w+ on ` + list + ` committed x=(\d+)\. (None of them|Of those, ` + list + `)`: func(w witness, s []string) {
+	`The cop\w+ on ` + list + ` committed x=(\d+)\. (None of those|Of those, ` + list + `)`: func(w witness, s []string) {
 		var counted, far []*core.Node
 		var committed core.Index
 		w.eachEffect(func(c *core.Cluster, fx core.Effect) {
@@ -127,14 +128,14 @@ var timeClaims = map[string]func(w witness, s []string){
 		w.True(slices.Equal(counted, w.nodes(s[1])) && slices.Equal(far, w.nodes(s[3])))
 	},
 	`gave up on (\d+) of (\d+) request`: func(w witness, s []string) {
-		_, requests, givenUp := w.clients()
+		_, requests, givenUp := w.clients(true)
 		w.Equal([]int{givenUp, requests}, []int{number(s[1]), number(s[2])})
 	},
-	`(\d+) writes? \w+ answered: median (\d+ ms), longest (\d+ ms)`: func(w witness, s []string) {
-		times, _, _ := w.clients()
+	`(\d+) writes? \w+ (answered at the leader|through a follower): median (\d+ ms), longest (\d+ ms)`: func(w witness, s []string) {
+		times, _, _ := w.clients(s[2] == "answered at the leader")
 		n := number(s[1])
 		w.Len(times, n)
-		w.Equal([]string{inMs((times[(n-1)/2] + times[n/2]) / 2), inMs(times[n-1])}, s[2:])
+		w.Equal([]string{inMs((times[(n-1)/2] + times[n/2]) / 2), inMs(times[n-1])}, s[3:])
 	},
 }
 

@@ -116,6 +116,7 @@ func (f *facts) addRoundTrips(s *Situation, n *view.Node, peers []core.NodeID) {
 	if trip.most < timeout.least || write.most >= timeout.least {
 		text = say.Fill("A disk write on {others} takes {write} and a round trip {trip}, but {node}’s election timeout is {timeout}.",
 			anyOf(slow), write.text(), trip.text(), n.ID, timeout.text())
+		s.tellsWriteTime = true
 	}
 	hasSlowDisk := slices.ContainsFunc(slow, func(id core.NodeID) bool { return isDiskSlow(f.node(id)) })
 	if hasSlowDisk && write.most > trip.most { // addSpeeds has the repair.
