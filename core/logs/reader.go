@@ -13,7 +13,7 @@ import (
 )
 
 // ErrNoRaft is returned if no file has a line about raft.
-var ErrNoRaft = errors.New("no line of etcd about raft (expected lines such as \"8e9e05c52164694d became leader at term 2\", in a log of etcd 2.2 or later)")
+var ErrNoRaft = errors.New("found no etcd log lines about raft (expected lines such as \"8e9e05c52164694d became leader at term 2\", in a log of etcd 2.2 or later)")
 
 // Reader reads logs and keeps what they say about raft, disks and members.
 type Reader struct {

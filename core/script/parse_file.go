@@ -315,7 +315,7 @@ func (p *fileParser) readExpectedOutput(c *Command) error {
 // parseConfig sets the options in a config line.
 func (p *fileParser) parseConfig(rest string) error {
 	if len(p.file.Commands) > 0 {
-		return fmt.Errorf("must stand before the first command")
+		return fmt.Errorf("must come before the first command")
 	}
 	if p.optionsSet == nil {
 		p.optionsSet = map[string]bool{}

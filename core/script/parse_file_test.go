@@ -85,7 +85,7 @@ func TestFilesThatAreNot(t *testing.T) {
 		{"no version", "glassraft\n", `script:1: version "" (this program reads version 1)`},
 		{"a version that comes late", "crash 1\nglassraft 1\n", "script:2: glassraft: must be the first line"},
 		{"two versions", "glassraft 1\nglassraft 1\n", "script:2: glassraft: must be the first line"},
-		{"a configuration that comes late", "crash 1\nconfig seed=1\n", "script:2: config: must stand before the first command"},
+		{"a configuration that comes late", "crash 1\nconfig seed=1\n", "script:2: config: must come before the first command"},
 		{"a bad option", "config sede=1\n", `script:1: config: unknown option "sede" (did you mean seed?)`},
 		{"nothing like an option", "config wobble=1\n", `script:1: config: unknown option "wobble" (legal: ` + configNames + `)`},
 		{"a bad seed", "config seed=x\n", `script:1: config: bad configuration: seed=x (legal: a whole number)`},

@@ -62,7 +62,7 @@ var forms = []form{
 	{kind: "appended again", pattern: `Forwarded requests were appended again {count} times \| .*`},
 	{kind: "client answered", pattern: `The clients got {count} answers? \| `},
 	{kind: "client gave up", pattern: `The clients gave up on {count} requests? \| ({sum} in doubt)?(, )?(\d+ without any effect)?`},
-	{kind: core.KindCrash.String(), pattern: `{nodes} crashed \| .*`},
+	{kind: core.KindCrash.String(), pattern: `{nodes} (crashed|was shut down|were shut down) \| .*`},
 	{kind: core.KindRestart.String(), pattern: `{nodes} restarted \| .*`},
 	{kind: core.KindPause.String(), pattern: `{nodes} (was|were) frozen \| `},
 	{kind: core.KindResume.String(), pattern: `{nodes} (was|were) unfrozen \| `},

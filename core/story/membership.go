@@ -70,7 +70,7 @@ func (n *Narrator) checkChangeAccepted(r *request, fx core.RequestAppended) {
 	case ledger.AwaitsInheritedLog(leader):
 		cause = say.Text("a new leader must first apply the log that it inherited")
 	case deadend.AwaitsDroppedChange(leader):
-		cause = say.Fill("{leader} still counts a change as pending that its size limit dropped", leader.ID())
+		cause = say.Fill("{leader} dropped an earlier change because of its size limit, but still counts it as pending", leader.ID())
 	}
 	r.toldFate = true
 	n.tellRequest(r, refused, cause)

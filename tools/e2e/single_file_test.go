@@ -89,7 +89,7 @@ func TestSlowSingleFile(t *testing.T) {
 	p.press("menu.Menu")
 	p.press("menu.Menu.palette")
 	require.Contains(t, p.text("palette"), "Licences")
-	require.NotContains(t, p.text("palette"), "Without a network")
+	require.NotContains(t, p.text("palette"), "Offline use")
 
 	for _, address := range asked() {
 		require.Regexp(t, "^(blob|data):", address)

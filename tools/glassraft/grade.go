@@ -57,8 +57,9 @@ there first.
 The file of -assign begins with the line source,student. Each further line has the path of a result, and the id,
 address or name of a student. A group takes a line for each member. The page can save such a file.
 
-Only the challenges that -challenge gives count, and those of the course; if it names some of the course, only
-these. A challenge among the results never counts. The moves are played again on your copy, and a result for an
+Results count for the challenges given with -challenge and for the course's own. If -challenge names any course
+challenge, the other course challenges don't count.
+A challenge among the results never counts. The moves are played again on your copy, and a result for an
 altered challenge is not counted. Whatever can't be read gets a row that says why.
 
 ` + table.Caution + `
@@ -77,7 +78,7 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 		func(column string) error { columns = append(columns, column); return nil })
 	flags.Func("points", "the `number` of points for a solution, if not what the class list states; once, or once for each -fill",
 		func(number string) error { points = append(points, number); return nil })
-	assigned := flags.String("assign", "", "give results to students as this `file` says")
+	assigned := flags.String("assign", "", "match results to students as listed in this `file`")
 	asCSV := flags.Bool("csv", false, "print CSV instead of a table")
 	output := flags.String("o", "", "write to this `file` instead of standard output; a name that ends in .csv implies -csv")
 	var settings table.Settings

@@ -147,7 +147,7 @@ func TestLogs(t *testing.T) {
 		{"another program's log as JSON", []string{"-json", other}, cli.StatusUsage, "", "glassraft logs: "},
 		{"no file", nil, cli.StatusUsage, "", "no file: want the logs of one or more members"},
 		{"a missing file", []string{"none.log"}, cli.StatusUsage, "", "open none.log: no such file or directory"},
-		{"another program's log", []string{other}, cli.StatusUsage, "", "no line of etcd about raft (expected lines such as"},
+		{"another program's log", []string{other}, cli.StatusUsage, "", "found no etcd log lines about raft (expected lines such as"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()

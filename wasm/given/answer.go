@@ -79,8 +79,8 @@ func (q Question) caveat(plan []reign, lastTerm core.Term) string {
 	case i < 0:
 		return ""
 	case refute(q.Logs, moment{lastTerm, firstNodes(q.Typed)}) != nil:
-		return say.Fill("Not if term {term} is the latest: with {nodes} nodes, it takes a later leader that left no entry of its own.",
-			lastTerm, len(q.Logs))
+		return say.Fill("With {nodes} nodes, these logs need a leader after term {term} that left no entry of its own.",
+			len(q.Logs), lastTerm)
 	}
 	return say.Fill("In the run that Glassraft found, term {term} has a leader that left no entry of its own.", plan[i].term)
 }

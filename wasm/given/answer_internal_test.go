@@ -144,7 +144,7 @@ func TestSentences(t *testing.T) {
 		{"1 2 / 1 3 / 1 4", 5, Yes, "^$", nil},
 		{"1 2 / 1 3", 2, No, "^With 2 nodes", []Cell{{2, 2}, {1, 2}}},
 		{"1 2 / 1 3", 0, Yes, "^$", nil},
-		{"1 2 / 1 2 / 1 3", 0, Yes, "^Not if term 3 is the latest", nil},
+		{"1 2 / 1 2 / 1 3", 0, Yes, "^With 3 nodes, these logs need a leader after term 3", nil},
 		{"1 2 / 1 2 / 1 3 5", 0, Yes, "term 4 has a leader that left no entry", nil},
 		{"-", 0, Yes, "^$", nil},
 		{"3 7", 1, Yes, "^$", nil},

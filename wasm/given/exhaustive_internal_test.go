@@ -128,7 +128,7 @@ func TestVerdictsAgreeWithAnExhaustiveSearch(t *testing.T) {
 				a, _ := q.decide()
 				counts[a.Verdict]++
 				require.Equal(t, ever[w], a.Verdict == Yes, "%v: %s", q.Logs, a.Sentence)
-				if strings.HasPrefix(a.Sentence, fmt.Sprintf("Not if term %d ", b.terms)) {
+				if strings.Contains(a.Sentence, fmt.Sprintf("need a leader after term %d ", b.terms)) {
 					require.False(t, byLastTerm[w], q.Logs)
 				}
 				if a.Verdict == Yes && counts[Yes]%50 == 1 {

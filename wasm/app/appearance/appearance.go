@@ -96,7 +96,7 @@ func (m *Model) Actions() []action.Action {
 			Do:   action.Simple(func() { m.window.Send(browser.OpenLicences{}) }),
 		},
 		{
-			ID: action.OpenOfflineSettings, Label: "Without a network …", Help: "Choose whether this browser keeps the page, so that it also opens without a network",
+			ID: action.OpenOfflineSettings, Label: "Offline use …", Help: "Choose whether this browser keeps the page, so that it also opens without a network",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenOffline{}) }),
 		},

@@ -143,11 +143,11 @@ func describeWrites(writes []recovery.Write) (sentences []string) {
 	committed, lost := listWrites(writes, recovery.Committed), listWrites(writes, recovery.Lost)
 	switch {
 	case committed != "" && lost != "":
-		sentences = append(sentences, say.Fill("Of your open writes, the cluster committed {committed} and lost {lost}.", committed, lost))
+		sentences = append(sentences, say.Fill("Of your pending writes, the cluster committed {committed} and lost {lost}.", committed, lost))
 	case committed != "":
-		sentences = append(sentences, say.Fill("Of your open writes, the cluster committed {committed}.", committed))
+		sentences = append(sentences, say.Fill("Of your pending writes, the cluster committed {committed}.", committed))
 	case lost != "":
-		sentences = append(sentences, say.Fill("Of your open writes, the cluster lost {lost}.", lost))
+		sentences = append(sentences, say.Fill("Of your pending writes, the cluster lost {lost}.", lost))
 	}
 	if skipped := listWrites(writes, recovery.Skipped); skipped != "" {
 		sentences = append(sentences, say.Fill("The cluster skipped {writes}, because the session had moved on.", skipped))

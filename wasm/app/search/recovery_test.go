@@ -34,7 +34,7 @@ func TestWillItRecoverAnswersAndShows(t *testing.T) {
 		{nil, yes + " It restarted S1 and S2. S2 won the next election.", works},
 		{
 			[]string{"restart 1", "restart 2", "campaign 1", "stabilize", "partition 1", "propose 1 set x 1", "run for 1s", "propose leader set x 2"},
-			yes + " It healed the links." + nobody + " Of your open writes, the cluster committed “set x 2” and lost “set x 1”.",
+			yes + " It healed the links." + nobody + " Of your pending writes, the cluster committed “set x 2” and lost “set x 1”.",
 			works,
 		},
 		{[]string{"restart 1", "restart 2", "campaign 1", "stabilize", "propose-conf-change 1 r1", "stabilize"}, shutDown + future + nobody, shutDown},

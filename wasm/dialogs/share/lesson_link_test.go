@@ -165,7 +165,7 @@ func TestLinkToALessonForEverStops(t *testing.T) {
 func requireLessonStops(t *testing.T, m *app.Model, line string) {
 	text := "glassraft 1\nadd-nodes 1 voters=(1)\n" + strings.Repeat(line, 1_000) + "say At last.\n"
 	err := m.Update(app.OpenLink{Fragment: lessonLink(t, text, 1)})
-	require.ErrorContains(t, err, "so many events are enough for one step")
+	require.ErrorContains(t, err, "the script has reached the limit for running in one go")
 	require.Less(t, m.Lessons.Player().Cursor(), 20)
 }
 

@@ -49,7 +49,7 @@ func (m *Model) lessonActions() []action.Action {
 			Do:      action.NoArg(m.pressAdvance),
 		},
 		{
-			ID: action.SkipTry, Help: "Go on without the other options; a full stop or a clicker's button for a black screen does the same",
+			ID: action.SkipTry, Help: "Go on without the other options; the “.” key or a clicker's black-screen button does the same",
 			Enabled: m.MaySkipTry,
 			Do:      action.NoArg(m.skipTry),
 		},

@@ -433,7 +433,7 @@ func TestOneActionOfThePlayerIsBounded(t *testing.T) {
 	m := pagetest.Opened(t, text.String())
 	p := m.Lessons.Player()
 	err := m.Update(app.Act{ID: action.ScriptRunToEnd})
-	require.ErrorContains(t, err, "is the last that was done")
+	require.ErrorContains(t, err, "it stopped after line")
 	require.Less(t, p.Cursor(), p.Len())
 	require.False(t, p.LeftScript())
 	at := p.Cursor()

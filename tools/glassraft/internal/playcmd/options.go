@@ -40,7 +40,7 @@ FILE is a script, the name of a lesson or a challenge of the course, or a run th
 whose open branch is played to the end.
 
 For a challenge, play makes the moves of its result or else of its solution, and prints the goals that they reach
-and the verdict. If they leave it open, it lists the possible moves.
+and the verdict. If the challenge is still undecided, it lists the possible moves.
 
 With -why, a line that starts with # explains each event below its output. These lines are not compared. In a file
 that you play, they would count as outputs; -rewrite removes them.

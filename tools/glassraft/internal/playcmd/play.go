@@ -16,7 +16,7 @@ import (
 )
 
 // errDiffers means that a command's output differs from the one in the script, or that an expect failed.
-var errDiffers = errors.New("what the scripts do differs from what they say")
+var errDiffers = errors.New("a script failed; see the lines above")
 
 // play runs scripts and prints each with the actual outputs of its commands. It reads all scripts before it runs the first,
 // so that a typo in the last one is found at once. For each command that did not do what its script states, it prints file

@@ -33,7 +33,7 @@ func TestPlayNamesTheLinesThatDiffer(t *testing.T) {
 	good := written(t, "glassraft 1\nadd-nodes 1 voters=(1)\nexpect S1.up\n")
 	bad := written(t, "glassraft 1\nadd-nodes 1 voters=(1)\n\ncrash 1\n----\nS2 crashed\n\ncrash 1\n----\nok\n\nexpect S1.up\n")
 	require.Equal(t, cli.StatusFailed, run(t.Context(), []string{"play", good, bad}, &out, &errs))
-	require.Equal(t, bad+":4: the output differs\n  - S2 crashed\n  + S1 crashed\n"+bad+":8: crash 1: node is down: S1\n"+bad+":12: expectation does not hold: S1.up is false\nglassraft play: what the scripts do differs from what they say\n", errs.String())
+	require.Equal(t, bad+":4: the output differs\n  - S2 crashed\n  + S1 crashed\n"+bad+":8: crash 1: node is down: S1\n"+bad+":12: expectation does not hold: S1.up is false\nglassraft play: a script failed; see the lines above\n", errs.String())
 	require.Equal(t, 2, strings.Count(out.String(), "glassraft 1\n"), "the actual outputs are printed, too")
 }
 
@@ -199,7 +199,7 @@ func TestPlayExportsTLA(t *testing.T) {
 
 	errs.Reset()
 	require.Equal(t, cli.StatusFailed, run(t.Context(), []string{"play", "-tla", wrong}, &out, &errs))
-	require.Equal(t, wrong+":3: expectation does not hold: S1.role is follower, not leader\nglassraft play: what the scripts do differs from what they say\n", errs.String())
+	require.Equal(t, wrong+":3: expectation does not hold: S1.role is follower, not leader\nglassraft play: a script failed; see the lines above\n", errs.String())
 	const firstEvent = `{"level":"debug","ts":1000000000.000000,"caller":"glassraft","msg":"trace","tag":"trace","event":{"name":"InitState","nid":"1"`
 	require.True(t, strings.HasPrefix(out.String(), firstEvent), out.String())
 	require.NotContains(t, out.String(), "----")

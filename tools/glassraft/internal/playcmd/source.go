@@ -26,7 +26,7 @@ func (o *sourceOptions) define(flags *flag.FlagSet) {
 	flags.StringVar(&o.text, "source", "", "instead of the script, print the calls of etcd/raft in these `EVENTS`, with the line that decided: 12, 10-15,40, 90-last, last or all; list prints the numbers of the events")
 	flags.BoolVar(&o.small, "source-small", false, "with -source, also print small helpers and look-ups")
 	flags.BoolVar(&o.lines, "source-lines", false, "with -source, also print each line that ran in the printed calls, with its values")
-	flags.BoolVar(&o.again, "source-again", false, "with -source, take the events from the run after the script's again, instead of the first run")
+	flags.BoolVar(&o.again, "source-again", false, "with -source, use the second run, which the script's \"again\" command starts")
 }
 
 // check parses the events, and returns a usage error if the flags don't go together.

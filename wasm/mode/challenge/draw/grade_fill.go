@@ -81,7 +81,7 @@ func drawChanges(b *ui.Builder, changes []table.Change) {
 		}
 	}
 	if more := len(changes) - gradeRowsMax; more > 0 {
-		text := say.Count(more, "{n} more cell changes. The command lists them all.", "{n} more cells change. The command lists them all.")
+		text := say.Count(more, "{n} more cell changes. The command glassraft grade lists them all.", "{n} more cells change. The command glassraft grade lists them all.")
 		b.Text("card", "changes.more", "p", text, "class", "hint")
 	}
 }

@@ -42,7 +42,7 @@ func drawUploads(b *ui.Builder, g *grades.Model) {
 		drawOption(b, menu, i, u.Who+" ("+u.Source+")")
 	}
 	if book.Assigned != "" {
-		drawGradesButton(b, row, action.SaveAssigned, "", "Save your choices for the command", "")
+		drawGradesButton(b, row, action.SaveAssigned, "", "Save your choices for the command line", "")
 	}
 }
 

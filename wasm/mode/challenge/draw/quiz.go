@@ -154,7 +154,7 @@ func drawQuizScore(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	case a.Verdict() == challenge.Open:
 		b.Text(body, "quiz.needed", "p", say.Count(len(s.Answered()), "It stops after {n} message.", "It stops after {n} messages."))
 	case !solved:
-		b.Text(body, "quiz.needed", "p", say.Fill("It takes {count}. Choose a message to look at it again.", quiz.Right))
+		b.Text(body, "quiz.needed", "p", say.Fill("You need {count} right to pass. Choose a message to look at it again.", quiz.Right))
 	case s.Result == nil && s.Challenge.Teaches != "":
 		lead, rest := ui.FirstSentence(s.Challenge.Teaches)
 		drawLead(b, body, "quiz.teaches", "box", "challenge-teaches", lead, rest)

@@ -75,7 +75,7 @@ type Limits struct {
 func DefaultLimits() Limits { return Limits{Events: 20_000, Work: 5_000_000} }
 
 // ErrLimit means that RunTo stopped on the way because it reached one of its Limits.
-var ErrLimit = say.Error("so many events are enough for one step")
+var ErrLimit = say.Error("the script has reached the limit for running in one go")
 
 // ErrStopped means that the user has stopped the script (see GiveUpWhen). The caller must roll back the player and its history.
 var ErrStopped = say.Error("you stopped the run")
@@ -249,7 +249,7 @@ func (p *Model) RunTo(n int, afterEvent func()) error {
 				break
 			}
 			if events > p.Limits.Events || p.History().Work()-work > p.Limits.Work {
-				stopped = say.Error("{failure}: line {line} is the last that was done", ErrLimit, o.Command.Line)
+				stopped = say.Error("{failure}: it stopped after line {line}", ErrLimit, o.Command.Line)
 			}
 		}
 		n = len(p.results)

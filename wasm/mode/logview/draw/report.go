@@ -54,7 +54,7 @@ func drawReportBar(b *ui.Builder, m *app.Model) {
 	if of := m.LogView.Clusters(); of > 1 {
 		group := b.Add(bar, "report.clusters", "div", "class", "clusters", "role", "group", "aria-label", "Reports")
 		for i := 1; i <= of; i++ {
-			b.Text(group, "report.cluster."+strconv.Itoa(i), "button", m.LogView.Label(i), "type", "button", "title", "The report of this time",
+			b.Text(group, "report.cluster."+strconv.Itoa(i), "button", m.LogView.Label(i), "type", "button", "title", "Show this report",
 				"data-act", string(action.ShowCluster), "data-arg", strconv.Itoa(i), "aria-pressed", strconv.FormatBool(m.LogView.Cluster() == i))
 		}
 	}
