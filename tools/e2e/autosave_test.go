@@ -131,18 +131,20 @@ func TestSlowLateLocksHideNoRun(t *testing.T) {
 
 	// A duplicate of the tab goes on before it knows that the run is taken.
 	p.answerLocks()
-	key := quoted(t, "glassraft.run."+id)
-	stored := evaluate[string](p, "localStorage["+key+"]")
 	q := p.openSibling(slowLocks, func(q *page) {
 		q.duplicate(id)
 	})
 	require.Equal(t, was, q.position())
 	q.call("step(9)")
 	q.WaitUntil(t, autosavedEvents+" === glassraft.frame().total")
-	require.Equal(t, stored, evaluate[string](q, "localStorage["+key+"]"))
+	p.waitText("banner-text", "Another tab has changed this run")
+	require.Equal(t, was, p.position())
 
 	p.call("step(4)")
-	p.WaitUntil(t, "JSON.parse(localStorage["+key+"]).total === glassraft.frame().total")
+	first, second := p.position(), q.position()
+	p.reload()
+	q.reload()
+	require.Equal(t, []position{first, second}, []position{p.position(), q.position()})
 	require.Equal(t, 2, evaluate[int](p, autosavedRuns))
 }
 

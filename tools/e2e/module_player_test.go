@@ -27,8 +27,8 @@ func TestEmbedScriptAnswersAndInformsItsParent(t *testing.T) {
 		{"no frame", `ready.resolve(); await start({ window: parent })`, ""},
 		{"a failure", `await start(); ready.reject(new Error("why")); await settle(); await call("play")`, "loading | stop timer | error why | 7 why"},
 		{
-			"a lesson that arrives late", `lesson.steps = 0; await started(); await call("play"); await change({}); log("arrives"); await change({ steps: 3 })`,
-			"arrives | stop timer | ready l T 1 3 false | play() | 7 l T 1 3 false",
+			"a lesson that arrives late", `await start(); await call("play"); log("arrives"); ready.resolve(); await settle()`,
+			"loading | arrives | stop timer | ready l T 1 2 false | play() | 7 l T 1 2 false",
 		},
 		{"calls in a lesson", `await started(); await call("next", "back")`, "lessonNext() | 7 l T 1 2 false | lessonBack() | 7 l T 1 2 false"},
 		{"a call that plays tries", `await started(); await call("advance")`, "lessonAdvance() | 7 l T 1 2 false"},
