@@ -91,7 +91,7 @@ func (m *Model) PaceActions() []action.Action {
 				action.ConditionField("leader != none"),
 				{Name: "within", Label: "Give up after", Required: true, Default: action.Fixed("10s"), Hint: "Virtual time, such as 500ms or 10s"},
 			},
-			Commands: action.Command("run"),
+			Commands: action.TimedCommand("run", "within"),
 		},
 		{
 			ID: action.RunFor, Label: "Run for …", SubmitLabel: "Run", Help: "Let the run play for some virtual time",
@@ -103,7 +103,7 @@ func (m *Model) PaceActions() []action.Action {
 				Default:  action.Fixed("100ms"),
 				Hint:     "Such as 20ms or 1.5s",
 			}},
-			Commands: action.Command("run"),
+			Commands: action.TimedCommand("run", "time"),
 		},
 	}
 }
