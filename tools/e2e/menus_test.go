@@ -56,7 +56,7 @@ var menuCases = []menuCase{
 		until: node(3, func(n view.Node) bool { return len(n.Log.Entries) == 0 && n.Saved.Term == 0 })},
 	{name: "an upgrade", script: ledCluster + "crash 3\n", node: 3, id: "upgrade", fields: []field{{"options", "read-only=lease-based checkquorum=true"}},
 		line: "restart 3 checkquorum=true read-only=lease-based", until: node(3, func(n view.Node) bool { return n.Up && n.LeaseReads })},
-	{name: "a new cluster from one survivor", script: ledCluster + "power-cut\n", node: 3, id: "force-new-cluster", line: "force-new-cluster 3",
+	{name: "a new cluster from one survivor", script: ledCluster + "power-cut\n", node: 3, id: "force-new-cluster", fields: []field{{"node", "3"}}, line: "force-new-cluster 3",
 		until: node(3, func(n view.Node) bool { return n.Log.Last().Index == 4 })},
 	{name: "a copy of a disk", node: 2, id: "copy-disk", line: "copy-disk 2",
 		until: func(f frame) bool { return len(f.DiskCopies) == 1 && f.DiskCopies[0].Node == 2 }},

@@ -76,7 +76,7 @@ func drawFormDialog(b *ui.Builder, m *app.Model) {
 		b.DialogHeader(trimEllipsis(d.Action.Label), d.Action.Help)
 		for _, f := range d.Action.Fields {
 			if f.CurrentHint != nil {
-				f.Hint = f.CurrentHint()
+				f.Hint = f.CurrentHint(d.Values)
 			}
 			drawField(b, m, f)
 		}

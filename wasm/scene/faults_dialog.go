@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 
-	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -26,7 +25,7 @@ func drawFaultsDialog(b *ui.Builder, m *app.Model) {
 	f := faultsForm{b, d, d.Values["level"] != command.NoRandomFaults}
 	b.AddGroup("card", nil, func() {
 		b.DialogHeader(trimEllipsis(d.Action.Label), "")
-		f.drawNetwork(m.Session.History().Config())
+		f.drawNetwork()
 		f.drawLevel(m.Window.Touch)
 		f.drawClients()
 		if d.Error != "" {
@@ -37,11 +36,8 @@ func drawFaultsDialog(b *ui.Builder, m *app.Model) {
 	})
 }
 
-func (f faultsForm) drawNetwork(c core.Config) {
-	inMs := func(ticks int) int { return int(core.Time(ticks) * c.TickInterval / core.Millisecond) }
-	hint := say.Fill("Elections need a round trip within the timeout, which is {least} to {most} ms.",
-		inMs(c.Options.ElectionTick), inMs(c.Options.ElectionTickTop))
-	row := f.section("card", "Latency", hint)
+func (f faultsForm) drawNetwork() {
+	row := f.section("card", "Latency", "Elections need a round trip within the election timeout.")
 	f.number(row, "latency-min", say.ShownAs("between two numbers", "to"), f.isRandom)
 	f.number(row, "latency-max", say.ShownAs("after a field", "ms"), f.isRandom)
 	shares := f.Add("card", "faults.shares", "div", "class", "shares")

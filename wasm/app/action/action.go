@@ -18,7 +18,11 @@ type Action struct {
 	AltKey string   // an optional second shortcut
 	Help   say.Text // a description for the help dialog and the tooltip
 	Where  Where
+	// Synonyms are other names under which the palette finds the action.
+	Synonyms say.Text
 
+	// CurrentHelp returns a description that depends on the run, in place of Help. It may be nil.
+	CurrentHelp func() say.Text
 	// Enabled reports whether the action is possible now. If it is nil, the action is always possible.
 	Enabled func() bool
 	// AppliesTo reports whether an action on one node is possible for this one. It is nil for other actions.
@@ -80,7 +84,7 @@ func (a *Action) NeedsForm(arg string) bool {
 func (a *Action) InitialValues(arg string) Values {
 	values := Values{}
 	for i, f := range a.Fields {
-		values[f.Name] = f.initialValue()
+		values[f.Name] = f.initialValue(values)
 		if i == 0 && arg != "" {
 			values[f.Name] = arg
 		}

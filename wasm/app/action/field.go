@@ -1,6 +1,7 @@
 package action
 
 import (
+	"errors"
 	"maps"
 	"slices"
 	"strconv"
@@ -21,14 +22,17 @@ type Field struct {
 	Required bool // the value must not be empty
 	CatchAll bool // errors about arguments that have no field of their own are shown next to this field
 
-	// CurrentHint returns a hint that depends on the run, in place of Hint. It may be nil.
-	CurrentHint func() say.Text
+	// CurrentHint returns a hint that depends on the run or on the form's values, in place of Hint. It may be nil.
+	CurrentHint func(Values) say.Text
 	// Options returns the options of a SelectField. It is nil for other kinds.
 	Options func() []Option
 	// Known returns the value and true if the user need not be asked, for example because a node is selected. It may be nil.
 	Known func() (string, bool)
 	// Default returns the initial value. If it is nil, the field is empty at first.
 	Default func() string
+	// Current returns the setting's present value for what the fields before it have chosen, in place of Default. The field
+	// follows those choices until the user edits it. It may be nil.
+	Current func(Values) string
 }
 
 // FieldKind is the kind of control that shows a field.
@@ -75,9 +79,12 @@ func (f *Field) knownValue() (string, bool) {
 	return f.Known()
 }
 
-func (f *Field) initialValue() string {
+func (f *Field) initialValue(earlier Values) string {
 	if value, known := f.knownValue(); known {
 		return value
+	}
+	if f.Current != nil {
+		return f.Current(earlier)
 	}
 	value := ""
 	if f.Default != nil {
@@ -98,6 +105,22 @@ func (f *Field) hasOption(value string) bool {
 // FieldError returns an error that the page shows next to a field.
 func FieldError(field string, template say.Text, values ...any) error {
 	return core.ArgumentError{Argument: field, Err: say.Error(template, values...)}
+}
+
+// errorClasses are the engine's errors whose details are clear without them.
+var errorClasses = []error{core.ErrMalformed, core.ErrOutOfRange, core.ErrConfig, core.ErrLimit, core.ErrNothingNew, core.ErrNothingPending, core.ErrNoSuchNode}
+
+// Reason returns the text of an error for a form: without the command that was refused, and without the engine's class of error.
+func Reason(err error) string {
+	if about, is := errors.AsType[core.ArgumentError](err); is {
+		err = about.Err
+	}
+	for _, class := range errorClasses {
+		if _, details, found := strings.Cut(err.Error(), class.Error()+": "); found && errors.Is(err, class) {
+			return details
+		}
+	}
+	return err.Error()
 }
 
 // Quote puts what the user typed in quotation marks, for a FieldError.
@@ -132,11 +155,11 @@ func ParseNode(text string) (core.NodeID, error) {
 	return core.NodeID(id), nil
 }
 
-// ParseAssignments parses name=value pairs, separated by spaces.
+// ParseAssignments parses name=value pairs, separated by spaces, with or without a comma.
 func ParseAssignments(text string) (Values, error) {
 	v := Values{}
 	for _, word := range strings.Fields(text) {
-		name, value, found := strings.Cut(word, "=")
+		name, value, found := strings.Cut(strings.TrimSuffix(word, ","), "=")
 		if !found {
 			return nil, FieldError(word, "{value} (legal: name=value)", Quote(word))
 		}

@@ -121,9 +121,9 @@ func proposeBurst(v action.Values) ([]script.Action, error) {
 	if err != nil {
 		return nil, err
 	}
-	times, err := strconv.Atoi(strings.TrimSpace(v["times"]))
-	if err != nil || times < 1 || times > burstMax {
-		return nil, action.FieldError("times", "{value} (legal: {least} to {most})", action.Quote(v["times"]), 1, burstMax)
+	times, err := action.ParseAmount(v, "times", action.Count, 1, burstMax)
+	if err != nil {
+		return nil, err
 	}
 	requests := make([]core.Event, times)
 	for i := range requests {

@@ -28,7 +28,7 @@ func (m *Model) faultActions() []action.Action {
 		{
 			ID: action.SetFaults, Label: "Faults and clients …", SubmitLabel: "Set",
 			Help: "Make the network slow or lossy, let random faults happen, or add simulated clients",
-			Fields: append(m.linkFields(),
+			Fields: append(linkFields(func(action.Values) action.Values { return linkValues(m.chosenLink()) }),
 				action.Field{
 					Name: "level", Label: "Random faults", Kind: action.SelectField,
 					Default: func() string { return m.hostility().String() },
@@ -103,30 +103,66 @@ func (m *Model) hostility() schedule.Hostility {
 
 func (m *Model) setFaultsAndClients(v action.Values) ([]script.Action, error) {
 	commands, err := m.setFaults(v)
-	count := cmp.Or(strings.TrimSpace(v["count"]), "0")
-	if err != nil || count == "0" {
+	if err != nil || strings.TrimSpace(v["count"]) == "" {
 		return commands, err
 	}
-	clients, err := action.NewCommand("add-clients", action.Values{"count": count, "operations": strconv.Itoa(ClientOperations), "reads": "25%", "numbers": "true"})
-	return append(commands, clients...), err
+	count, err := action.ParseAmount(v, "count", action.Count, 0, core.ClientsMax)
+	if count == 0 {
+		return commands, err
+	}
+	options := core.BaseClient()
+	options.Operations, options.Reads, options.Numbers = ClientOperations, 250, true
+	options.Timeout = max(options.Timeout, m.clientTimeout())
+	return append(commands, script.Do{Event: core.AddClients{Count: count, Options: options}}), nil
+}
+
+// clientTimeout returns a timeout that fits the members' election timeouts, as the usual 500 ms fit the usual 150 to 299 ms.
+func (m *Model) clientTimeout() core.Time {
+	const step = 100 * core.Millisecond
+	c := m.session.History().Cluster()
+	_, top := action.LongestTimeouts(c)
+	timeout := core.Time(top) * c.Config().TickInterval * 5 / 3
+	return min((timeout+step-1)/step*step, core.DelayMax)
 }
 
 func (m *Model) setFaults(v action.Values) ([]script.Action, error) {
 	if v["level"] == NoRandomFaults {
-		link, err := m.parseLink(v)
-		if err != nil {
-			return nil, err
-		}
-		return m.calmDown(link)
+		return m.setNetwork(v)
+	}
+	if v["level"] == m.hostility().String() && v["for"] == m.faultSeconds() {
+		return nil, nil // Starting the faults again would change their seed and their end.
 	}
 	level, inLevel := schedule.ParseHostility(v["level"])
-	duration, inDuration := parseAmount(v, "for", second, second/10, faultTimeMax)
+	duration, inDuration := action.ParseAmount(v, "for", action.TimeUnits(second), second/10, faultTimeMax)
 	faults := script.SetWeather{Hostility: level, For: duration, CompactAfter: m.session.Weather().CompactAfter}
 	if err := cmp.Or(inLevel, inDuration); err != nil {
 		return nil, err
 	}
 	faults.Seed = FaultSeed(m.session.History().Cluster(), level, duration)
 	return []script.Action{faults}, nil
+}
+
+// setNetwork ends the random faults, and applies the user's edits to every link. Single links keep their other settings.
+func (m *Model) setNetwork(v action.Values) ([]script.Action, error) {
+	c, shown := m.session.History().Cluster(), linkValues(m.chosenLink())
+	usual, err := editLink(m.chosenLink(), shown, v)
+	if err != nil {
+		return nil, err
+	}
+	commands, err := m.calmDown(usual)
+	if c.UsualLink() == usual {
+		return commands, err
+	}
+	for _, id := range c.LinksApart() { // Setting the usual link has reset them.
+		own, inRange := editLink(m.linkSettings(id), shown, v)
+		if inRange != nil { // One edited latency has passed the link's other one.
+			own.LatencyMin, own.LatencyMax = usual.LatencyMin, usual.LatencyMax
+		}
+		if m.linkSettings(id) != c.UsualLink() && own != usual {
+			commands = append(commands, script.Do{Event: core.SetLink{From: id.From, To: id.To, Link: own}})
+		}
+	}
+	return commands, err
 }
 
 // calmDown ends the random faults, repairs what they have broken, and gives the network these settings.

@@ -3,6 +3,7 @@ package command
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -80,6 +81,11 @@ func (m *Model) nodeOptions(applies nodeFilter) []action.Option {
 		}
 	}
 	return options
+}
+
+// splitList splits a text at spaces and commas.
+func splitList(text string) []string {
+	return strings.Fields(strings.NewReplacer(",", " ", "，", " ").Replace(text))
 }
 
 // defaultNode returns the selected node, or else the leader, or else the first node.

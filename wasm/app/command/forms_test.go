@@ -288,7 +288,10 @@ func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 			require.Error(t, err)
 			require.NotNil(t, m.Dialogs.Current, "the dialog stays open")
 			require.Equal(t, row.field, m.Dialogs.Current.Field, "%v", err)
-			require.Equal(t, err.Error(), m.Dialogs.Current.Error)
+			fields := m.Dialogs.Current.Action.Fields
+			label := fields[slices.IndexFunc(fields, func(f action.Field) bool { return f.Name == row.field })].Label
+			require.Equal(t, label+": "+action.Reason(err), m.Dialogs.Current.Error)
+			require.NotRegexp(t, `strconv|malformed|bad configuration|out of range|nothing is|: (cut|link|restart|crash|partition|propose) \d`, m.Dialogs.Current.Error)
 			require.Empty(t, m.Notices.Error, "the error appears only once")
 			answered := pagetest.Seen(m)
 			answered.Dialog.Error, answered.Dialog.Field = "", ""
@@ -350,7 +353,7 @@ func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 			legal := values(a.Fields[0].Options())
 			require.NotEmpty(t, legal)
 			last := legal[len(legal)-1]
-			if row.action == "crash-torn" || row.action == "force-new-cluster" {
+			if row.action == "crash-torn" {
 				last = "1" // a node that is up, and writing
 			}
 			pagetest.Click(t, m, action.SelectNode, last)

@@ -2,31 +2,38 @@ package command
 
 import (
 	"cmp"
-	"fmt"
-	"math"
-	"strconv"
 	"strings"
 
 	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/core/script"
 	"glassraft/wasm/app/action"
 )
 
-// linkFields asks for the settings of a link, in milliseconds and percent.
-func (m *Model) linkFields() []action.Field {
-	field := func(name string, label say.Text, value func() fmt.Stringer) action.Field {
-		return action.Field{
-			Name: name, Label: label, Kind: action.NumberField,
-			Default: func() string { return strings.TrimRight(value().String(), "ms%") },
-		}
+// linkFields asks for the settings of a link, in milliseconds and percent. current returns their values now.
+func linkFields(current func(action.Values) action.Values) []action.Field {
+	field := func(name string, label say.Text) action.Field {
+		return action.Field{Name: name, Label: label, Kind: action.NumberField, Current: func(v action.Values) string { return current(v)[name] }}
 	}
 	return []action.Field{
-		field("latency-min", "Shortest latency, in ms", func() fmt.Stringer { return m.chosenLink().LatencyMin }),
-		field("latency-max", "Longest latency, in ms", func() fmt.Stringer { return m.chosenLink().LatencyMax }),
-		field("loss", "Messages lost, in %", func() fmt.Stringer { return m.chosenLink().Loss }),
-		field("duplicate", "Duplicated, in %", func() fmt.Stringer { return m.chosenLink().Duplicate }),
-		field("reorder", "Out of order, in %", func() fmt.Stringer { return m.chosenLink().Reorder }),
+		field("latency-min", "Shortest latency, in ms"),
+		field("latency-max", "Longest latency, in ms"),
+		field("loss", "Messages lost, in %"),
+		field("duplicate", "Duplicated, in %"),
+		field("reorder", "Out of order, in %"),
 	}
+}
+
+// linkValues returns a link's settings as the values of linkFields.
+func linkValues(l core.Link) action.Values {
+	v := action.Values{
+		"latency-min": l.LatencyMin.String(), "latency-max": l.LatencyMax.String(),
+		"loss": l.Loss.String(), "duplicate": l.Duplicate.String(), "reorder": l.Reorder.String(),
+	}
+	for name, text := range v {
+		v[name] = strings.TrimRight(text, "ms%")
+	}
+	return v
 }
 
 // chosenLink returns the network's settings, apart from what random faults have done to them.
@@ -37,26 +44,74 @@ func (m *Model) chosenLink() core.Link {
 	return m.session.History().Cluster().UsualLink()
 }
 
-// parseLink parses the values of linkFields.
-func (m *Model) parseLink(v action.Values) (core.Link, error) {
-	const percent core.Permille = 10
-	link := m.chosenLink()
-	var errs [5]error
-	link.LatencyMin, errs[0] = parseAmount(v, "latency-min", core.Millisecond, 0, core.DelayMax)
-	link.LatencyMax, errs[1] = parseAmount(v, "latency-max", core.Millisecond, link.LatencyMin, core.DelayMax)
-	link.Loss, errs[2] = parseAmount(v, "loss", percent, 0, 100*percent)
-	link.Duplicate, errs[3] = parseAmount(v, "duplicate", percent, 0, 100*percent)
-	link.Reorder, errs[4] = parseAmount(v, "reorder", percent, 0, 100*percent)
-	return link, cmp.Or(errs[:]...)
+// linkSettings returns the settings of one link, or the usual ones if there is no such link.
+func (m *Model) linkSettings(id core.LinkID) core.Link {
+	c := m.session.History().Cluster()
+	if link, _, err := c.Link(id); err == nil {
+		return link
+	}
+	return c.UsualLink()
 }
 
-// parseAmount parses a field that holds a decimal number of units.
-func parseAmount[T core.Time | core.Permille](v action.Values, field string, unit, least, most T) (T, error) {
-	units, err := strconv.ParseFloat(strings.Trim(v[field], " %"), 64)
-	amount := math.Round(units * float64(unit))
-	if err == nil && amount >= float64(least) && amount <= float64(most) {
-		return T(amount), nil
+// currentLinkValues returns the settings of the link that a form has chosen. A value is "" if it differs between the two ways.
+func (m *Model) currentLinkValues(v action.Values) action.Values {
+	ids, err := parseLinkIDs(v)
+	if err != nil {
+		return nil
 	}
-	inUnits := func(t T) string { return strconv.FormatFloat(float64(t)/float64(unit), 'f', -1, 64) }
-	return 0, action.FieldError(field, "{value} (legal: {least} to {most})", action.Quote(v[field]), inUnits(least), inUnits(most))
+	values := linkValues(m.linkSettings(ids[0]))
+	for name, other := range linkValues(m.linkSettings(ids[len(ids)-1])) {
+		if values[name] != other {
+			values[name] = ""
+		}
+	}
+	return values
+}
+
+func (m *Model) linkQualityFields() []action.Field {
+	ways := directionField
+	ways.CurrentHint = func(v action.Values) say.Text {
+		for _, value := range m.currentLinkValues(v) {
+			if value == "" {
+				return "The two ways differ. Leave a field empty to keep both of its values"
+			}
+		}
+		return ""
+	}
+	return append([]action.Field{m.fromField(), m.toField(), ways}, linkFields(m.currentLinkValues)...)
+}
+
+func (m *Model) setLinkQuality(v action.Values) ([]script.Action, error) {
+	ids, err := parseLinkIDs(v)
+	var events []core.Event
+	for _, id := range ids {
+		link, inLink := editLink(m.linkSettings(id), m.currentLinkValues(v), v)
+		events, err = append(events, core.SetLink{From: id.From, To: id.To, Link: link}), cmp.Or(err, inLink)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return action.Events(events...)
+}
+
+// editLink returns a link with the user's edits, which are the typed values that differ from those that the form has shown.
+func editLink(link core.Link, shown, typed action.Values) (core.Link, error) {
+	v := linkValues(link)
+	for name := range v {
+		if strings.TrimSpace(typed[name]) != shown[name] {
+			v[name] = typed[name]
+		}
+	}
+	const always core.Permille = 1000
+	ms := action.TimeUnits(core.Millisecond)
+	var errs [6]error
+	link.LatencyMin, errs[0] = action.ParseAmount(v, "latency-min", ms, 0, core.DelayMax)
+	link.LatencyMax, errs[1] = action.ParseAmount(v, "latency-max", ms, 0, core.DelayMax)
+	if link.LatencyMax < link.LatencyMin {
+		errs[2] = action.FieldError("latency-max", "this cannot be less than the shortest latency, {time} ms", linkValues(link)["latency-min"])
+	}
+	link.Loss, errs[3] = action.ParseAmount(v, "loss", action.Percent, 0, always)
+	link.Duplicate, errs[4] = action.ParseAmount(v, "duplicate", action.Percent, 0, always)
+	link.Reorder, errs[5] = action.ParseAmount(v, "reorder", action.Percent, 0, always)
+	return link, cmp.Or(errs[:]...)
 }

@@ -80,19 +80,20 @@ func (m *Model) replacement() string {
 
 // changeMembers starts the nodes that a change adds, if they don't exist, and asks for the change.
 func (m *Model) changeMembers(v action.Values) ([]script.Action, error) {
-	commands, err := action.NewCommand("propose-conf-change", v)
-	if err != nil {
-		return nil, err
+	changes := splitList(strings.ToLower(v["changes"]))
+	commands, err := action.NewCommand("propose-conf-change", v.With("changes", strings.Join(changes, " ")))
+	if err != nil || len(changes) == 0 {
+		return nil, action.FieldError("changes", "{value} (legal: v, l or r with a node from 1 to {limit}, such as r1 v4)", action.Quote(v["changes"]), core.NodesMax)
 	}
 	existing := len(m.session.Frame.Nodes)
 	needed := existing
-	for change := range strings.FieldsSeq(v["changes"]) {
+	for _, change := range changes {
 		if id, err := strconv.Atoi(strings.TrimLeft(change, "vl")); err == nil && id <= core.NodesMax {
 			needed = max(needed, id)
 		}
 	}
 	if needed > existing {
-		commands = slices.Insert(commands, 0, script.Action(script.Do{Event: core.AddNodes{Count: needed - existing}}))
+		commands = slices.Insert(commands, 0, script.Action(script.Do{Event: action.AddNodes(m.session.History().Cluster(), needed-existing)}))
 	}
 	return commands, nil
 }
@@ -115,6 +116,6 @@ func (m *Model) memberAction(a action.Action, letter string, filter nodeFilter) 
 func (m *Model) addNodeCommands(letter string) func(action.Values) ([]script.Action, error) {
 	return func(action.Values) ([]script.Action, error) {
 		change := core.ConfChange{Changes: fmt.Sprintf("%s%d", letter, len(m.session.Frame.Nodes)+1)}
-		return action.Events(core.AddNodes{Count: 1}, core.ProposeConfChange{Node: m.leaderID(), Change: change})
+		return action.Events(action.AddNodes(m.session.History().Cluster(), 1), core.ProposeConfChange{Node: m.leaderID(), Change: change})
 	}
 }

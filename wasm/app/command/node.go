@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -76,14 +77,17 @@ func (m *Model) nodeActions() []action.Action {
 			},
 			action.Command("resume"),
 		),
-		m.nodeAction(action.Action{ID: action.HangDisk, Label: "Hang the disk", Help: "Stop the disk from writing until you let it work again"}, func(n *view.Node) bool {
+		m.nodeAction(action.Action{ID: action.HangDisk, Label: "Hang the disk", CurrentHelp: m.hangHelp}, func(n *view.Node) bool {
 			return n.Up && !n.DiskHangs
 		}, action.Command("disk", "speed", "hang")),
 		m.nodeAction(action.Action{ID: action.ResumeDisk, Label: "Let the disk work again", Help: "Let the disk write again at its usual speed"}, func(n *view.Node) bool {
 			return n.DiskHangs
 		}, action.Command("disk", "speed", "100%")),
 		m.nodeAction(
-			action.Action{ID: action.Snapshot, Label: "Snapshot", Help: "Save a snapshot of the node's state machine, and discard the log that it covers"},
+			action.Action{
+				ID: action.Snapshot, Label: "Snapshot", Synonyms: "take a snapshot, compact",
+				Help: "Save a snapshot of the node's state machine, and discard the log that it covers",
+			},
 			func(n *view.Node) bool { return canSnapshot(n) || canCompact(n) },
 			m.snapshotAndCompact,
 		),
@@ -111,7 +115,7 @@ func (m *Model) nodeActions() []action.Action {
 			ID: action.SetClockSpeed, Label: "Clock speed …", SubmitLabel: "Set", Help: "Set how fast the node's clock runs",
 			Enabled:  m.hasNode,
 			Fields:   []action.Field{m.anyNodeField(), {Name: "speed", Label: "Speed", Default: action.Fixed("50%"), Hint: "100% is the normal speed; 1% to 1000%"}},
-			Commands: action.Command("clock"),
+			Commands: setClockSpeed,
 		},
 		{
 			ID: action.SetDiskSpeed, Label: "Disk speed …", SubmitLabel: "Set", Help: "Give the node a slow disk or a fast one, for each write (fsync) and apply",
@@ -124,9 +128,9 @@ func (m *Model) nodeActions() []action.Action {
 			Enabled: m.hasNode,
 			Fields: []action.Field{
 				m.anyNodeField(),
-				{Name: "timeout", TestID: "ticks", Label: "Ticks", Kind: action.NumberField, Default: m.timeoutTicks, Hint: "One tick is a millisecond, unless the run has another tick length"},
+				{Name: "timeout", TestID: "ticks", Label: "Ticks", Kind: action.NumberField, Current: m.timeoutTicks, Hint: "One tick is a millisecond, unless the run has another tick length"},
 			},
-			Commands: action.Command("set-randomized-election-timeout"),
+			Commands: m.setTimeout,
 		},
 		{
 			ID: action.AlignTimers, Label: "Align the timers", Key: "a", Help: "Let all followers time out together if they hear from no leader",
@@ -156,26 +160,64 @@ func (m *Model) nodeOrAllField() action.Field {
 	return field
 }
 
-func (m *Model) setDiskSpeeds(v action.Values) (commands []script.Action, err error) {
-	if v["node"] != allNodes {
-		return action.NewCommand("disk", v)
+func setClockSpeed(v action.Values) ([]script.Action, error) {
+	speed, err := action.ParseAmount(v, "speed", action.Percent, core.SpeedMin, core.SpeedMax)
+	if err != nil {
+		return nil, err
 	}
-	for _, node := range m.nodeOptions(anyNode) {
-		command, err := script.NewAction("disk", v.With("node", node.Value))
-		if err != nil {
-			return nil, err
+	return action.NewCommand("clock", v.With("speed", speed.String()))
+}
+
+// chosenNodes returns the nodes that the value of a nodeOrAllField stands for.
+func (m *Model) chosenNodes(value string) []view.Node {
+	id, _ := action.ParseNode(value)
+	if n, ok := m.session.Frame.Node(id); ok {
+		return []view.Node{*n}
+	}
+	return m.session.Frame.Nodes
+}
+
+func (m *Model) setDiskSpeeds(v action.Values) ([]script.Action, error) {
+	speed := core.Hangs
+	if !strings.EqualFold(strings.TrimSpace(v["speed"]), "hang") {
+		var err error
+		if speed, err = action.ParseAmount(v, "speed", action.Percent, core.SpeedMin, core.SpeedMax); err != nil {
+			return nil, action.FieldError("speed", "{value} (legal: 1% to 1000%, or hang)", action.Quote(v["speed"]))
 		}
-		commands = append(commands, command)
+	}
+	var commands []script.Action
+	for _, n := range m.chosenNodes(v["node"]) {
+		commands = append(commands, script.Do{Event: core.SetDisk{Node: n.ID, Speed: speed}})
 	}
 	return commands, nil
 }
 
-func (m *Model) diskSpeedHint() say.Text {
-	if !slices.ContainsFunc(m.session.Frame.Nodes, func(n view.Node) bool { return n.Async }) {
-		return "This cluster’s writes are synchronous and take no time, so only “hang” has an effect"
+func (m *Model) diskSpeedHint(v action.Values) say.Text {
+	nodes := m.chosenNodes(v["node"])
+	if !slices.ContainsFunc(nodes, isAsync) {
+		return say.Fill("Writes here are synchronous and take no time, so only “hang” has an effect. {heartbeats}", describeHeartbeats(nodes))
 	}
 	disk := m.session.History().Config().Disk
-	return say.Fill("At 100%, a write takes {time}. Type 1% to 1000%, or hang", situation.Durations(disk.WriteMin, disk.WriteMax))
+	return say.Fill("At 100%, a write takes {time}. Type 1% to 1000%, or hang. {heartbeats}",
+		situation.Durations(disk.WriteMin, disk.WriteMax), describeHeartbeats(nodes))
+}
+
+func (m *Model) hangHelp() say.Text {
+	nodes := m.chosenNodes(fmt.Sprint(uint64(m.panels.Selection.Node)))
+	return say.Fill("Stop the disk from writing. {heartbeats}", describeHeartbeats(nodes))
+}
+
+func isAsync(n view.Node) bool { return n.Async }
+
+// describeHeartbeats says whether the nodes' heartbeats wait for their disks. etcd's do, because it doesn't use AsyncStorageWrites.
+func describeHeartbeats(nodes []view.Node) say.Text {
+	switch {
+	case !slices.ContainsFunc(nodes, isAsync):
+		return "Heartbeats here wait for the disk, as etcd’s do"
+	case slices.ContainsFunc(nodes, func(n view.Node) bool { return !n.Async }):
+		return "Heartbeats wait for the disk, as etcd’s do, only on the nodes with synchronous writes"
+	}
+	return "Unlike etcd’s, heartbeats here don’t wait for the disk"
 }
 
 func canSnapshot(n *view.Node) bool { return n.Up && n.Applied > n.Log.Snapshot.ID.Index }
@@ -207,14 +249,29 @@ func (m *Model) snapshotAndCompact(v action.Values) ([]script.Action, error) {
 	return action.Events(snapshot, compact)
 }
 
-// timeoutTicks returns the election timeout of the node that anyNodeField offers first, or else the shortest usual one.
-func (m *Model) timeoutTicks() string {
-	if n, err := m.session.History().Cluster().Node(m.defaultNode()); err == nil {
-		if timer, runs := n.Timer(); runs && timer.Election {
-			return fmt.Sprint(timer.Total)
-		}
+// timeoutTicks returns the chosen node's election timeout, or its shortest one if its election timer isn't running.
+func (m *Model) timeoutTicks(v action.Values) string {
+	id, _ := action.ParseNode(v["node"])
+	n, err := m.session.History().Cluster().Node(id)
+	if err != nil {
+		return ""
 	}
-	return fmt.Sprint(m.session.History().Config().Options.ElectionTick)
+	if timer, runs := n.Timer(); runs && timer.Election {
+		return fmt.Sprint(timer.Total)
+	}
+	return fmt.Sprint(n.Options().ElectionTick)
+}
+
+func (m *Model) setTimeout(v action.Values) ([]script.Action, error) {
+	units := action.Units{"": 1, "tick": 1, "ticks": 1}
+	if m.session.History().Config().TickInterval == core.Millisecond { // as the field's hint says
+		units["ms"], units["s"] = 1, 1000
+	}
+	ticks, err := action.ParseAmount(v, "timeout", units, 1, core.ElectionTickMax)
+	if err != nil {
+		return nil, err
+	}
+	return action.NewCommand("set-randomized-election-timeout", v.With("timeout", fmt.Sprint(ticks)))
 }
 
 // staggerTimers returns a Commands function that sets the order in which the followers'

@@ -54,7 +54,7 @@ func (m *Model) operatorActions() []action.Action {
 
 func (m *Model) forceAction() action.Action {
 	a := m.nodeAction(action.Action{
-		ID: action.ForceNewCluster, Label: "Start a new cluster from it",
+		ID: action.ForceNewCluster, Label: "Start a new cluster from one node …",
 		Help: "Shut this node down and make it the only member, like etcd’s --force-new-cluster. You then restart it. Use this only if a majority is lost for good: writes may be lost",
 	}, anyNode, func(v action.Values) ([]script.Action, error) {
 		id, err := action.ParseNode(v["node"])
@@ -66,12 +66,16 @@ func (m *Model) forceAction() action.Action {
 		}
 		return action.Events(core.ForceNewCluster{Node: id})
 	})
-	a.Fields[0].Default = m.bestSurvivor
+	a.Fields[0].Known, a.Fields[0].Default = nil, m.bestSurvivor // Always ask: the selected node has often just crashed.
 	return a
 }
 
-// bestSurvivor returns the running node with the newest log. If none runs, it chooses among all.
+// bestSurvivor returns the selected node if it is running, or else the running node with the newest log. If none runs, it
+// chooses among all.
 func (m *Model) bestSurvivor() string {
+	if n, selected := m.panels.SelectedNode(); selected && (n.Up || !m.hasNodeUp()) {
+		return fmt.Sprint(uint64(n.ID))
+	}
 	nodes := slices.Clone(m.session.Frame.Nodes)
 	if m.hasNodeUp() {
 		nodes = slices.DeleteFunc(nodes, func(n view.Node) bool { return !n.Up })

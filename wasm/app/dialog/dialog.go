@@ -88,7 +88,13 @@ func (m *Model) edit() *Dialog {
 // Input sets a value of the open dialog, and clears an error unless it is about another field.
 func (m *Model) Input(field, text string) {
 	d := m.edit()
-	d.Values, d.Cursor = d.Values.With(field, text), 0
+	before := d.Values
+	d.Values, d.Cursor = before.With(field, text), 0
+	for _, f := range d.Action.Fields {
+		if f.Current != nil && f.Name != field && before[f.Name] == f.Current(before) {
+			d.Values[f.Name] = f.Current(d.Values)
+		}
+	}
 	if d.Field == field || d.Field == "" {
 		d.Error, d.Field = "", ""
 	}
@@ -97,14 +103,18 @@ func (m *Model) Input(field, text string) {
 // SetCursor moves the cursor of the open Palette.
 func (m *Model) SetCursor(index int) { m.edit().Cursor = index }
 
-// ShowError shows an error in the open dialog, next to the field that it is about.
+// ShowError shows an error in the open dialog, next to the field that it is about, and with that field's name.
 func (m *Model) ShowError(err error) {
 	d := m.edit()
 	d.Error, d.Field = err.Error(), ""
+	if d.Kind != Form {
+		return
+	}
+	d.Error = action.Reason(err)
 	about, is := errors.AsType[core.ArgumentError](err)
 	for _, f := range d.Action.Fields {
 		if is && (f.Name == about.Argument || f.CatchAll && d.Field == "") {
-			d.Field = f.Name
+			d.Error, d.Field = say.Fill("{name}: {value}", f.Label, action.Reason(err)), f.Name
 		}
 	}
 }

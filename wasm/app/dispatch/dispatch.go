@@ -50,10 +50,17 @@ func (m *Model) All() []action.Action { return m.table }
 func (m *Model) ByID(id action.ID) (action.Action, bool) {
 	for i := range m.table {
 		if m.table[i].ID == id {
-			return m.table[i], true
+			return withCurrentHelp(m.table[i]), true
 		}
 	}
 	return action.Action{}, false
+}
+
+func withCurrentHelp(a action.Action) action.Action {
+	if a.CurrentHelp != nil {
+		a.Help = a.CurrentHelp()
+	}
+	return a
 }
 
 // stepActions move from the event on screen, so Run must not show a pending compaction first.

@@ -1,0 +1,37 @@
+package action
+
+import (
+	"slices"
+
+	"glassraft/core"
+)
+
+// AddNodes returns the event with which free play starts new nodes. They get the configured options, but the members' longest
+// election timeouts, because one short timeout would spoil the next election.
+func AddNodes(c *core.Cluster, count int) core.AddNodes {
+	options := c.Config().Options // An event with options ignores the configured ones, so it must carry them all.
+	options.ElectionTick, options.ElectionTickTop = LongestTimeouts(c)
+	if options == c.Config().Options || options.Validate() != nil {
+		return core.AddNodes{Count: count}
+	}
+	return core.AddNodes{Count: count, Options: &options}
+}
+
+// LongestTimeouts returns the largest ElectionTick and ElectionTickTop among the members of the newest leader's configuration.
+// Without a leader, every node counts.
+func LongestTimeouts(c *core.Cluster) (tick, top int) {
+	var members []core.NodeID
+	var term core.Term
+	for _, n := range c.Nodes() {
+		if n.IsLeader() && n.State().Term > term {
+			m := n.Membership()
+			members, term = slices.Concat(m.Voters, m.Outgoing, m.Learners), n.State().Term
+		}
+	}
+	for _, n := range c.Nodes() {
+		if members == nil || slices.Contains(members, n.ID()) {
+			tick, top = max(tick, n.Options().ElectionTick), max(top, n.Options().ElectionTickTop)
+		}
+	}
+	return tick, top
+}
