@@ -18,14 +18,14 @@ type Match struct {
 	Command script.Action // the command that the user typed; nil for an action
 }
 
-// Matches returns the matches for what the user typed: a command of the script language, and then the actions and places that
-// have all of the words in their name, their group or their help, in that order. Without words, it returns the actions
-// that have no button or entry.
+// Matches returns the matches for what the user typed: the actions and places whose name begins with it, a command of the script
+// language, and then those that have all of the words in their name, their group or their help, in that order. Without words, it
+// returns the actions that have no button or entry.
 func (m *Model) Matches() []Match {
 	var offers []Match
 	for _, a := range m.table {
 		if a.Label != "" && a.Enabled() {
-			offers = append(offers, Match{Action: a})
+			offers = append(offers, Match{Action: withCurrentHelp(a)})
 		}
 	}
 	typed := strings.TrimSpace(m.dialogs.Current.Values[dialog.QueryField])
@@ -35,13 +35,18 @@ func (m *Model) Matches() []Match {
 	if m.Places != nil {
 		offers = append(offers, m.Places()...)
 	}
+	var byPrefix []Match
 	var ranks [3][]Match
 	if parsed, err := script.ParseCommand(typed); err == nil {
 		ranks[0] = []Match{{Command: parsed}}
 	}
 	words := strings.Fields(strings.ToLower(typed))
 	for _, offer := range offers {
-		text := ""
+		if beginsWith(offer.Action.Label, strings.Join(words, " ")) {
+			byPrefix = append(byPrefix, offer)
+			continue
+		}
+		text := searchable(offer.Action.Synonyms)
 		for rank, part := range []string{offer.Action.Label, action.PaletteGroups[groupOf(offer)].Name, offer.Action.Help} {
 			text += " " + searchable(part)
 			if containsAll(text, words) {
@@ -50,7 +55,7 @@ func (m *Model) Matches() []Match {
 			}
 		}
 	}
-	return slices.Concat(ranks[:]...)
+	return append(byPrefix, slices.Concat(ranks[:]...)...)
 }
 
 // withoutButtons removes the actions that have a button or an entry in every window.
@@ -91,6 +96,11 @@ func groupOf(match Match) int {
 
 // searchable returns a text in English and as it is shown, in lower case.
 func searchable(text string) string { return strings.ToLower(text + " " + say.Shown(text)) }
+
+// beginsWith reports whether a name, in English or as it is shown, begins with a text in lower case.
+func beginsWith(name, text string) bool {
+	return strings.HasPrefix(strings.ToLower(name), text) || strings.HasPrefix(strings.ToLower(say.Shown(name)), text)
+}
 
 func containsAll(text string, words []string) bool {
 	for _, w := range words {

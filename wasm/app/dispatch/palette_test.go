@@ -43,6 +43,19 @@ func TestPaletteFindsByWordsInAnyOrderAndCase(t *testing.T) {
 	require.Empty(t, m.Dispatcher.Matches())
 }
 
+func TestPalettePutsTheLikeliestActionFirst(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Leading(t)
+	pagetest.Press(t, m, action.OpenPalette)
+	for query, want := range map[string]action.ID{
+		"new cluster": action.NewCluster, "New  clu": action.NewCluster, "take a snapshot": action.Snapshot, "compact": action.Snapshot,
+	} {
+		pagetest.TypeQuery(t, m, query)
+		require.NotEmpty(t, m.Dispatcher.Matches(), query)
+		require.Equal(t, want, m.Dispatcher.Matches()[0].Action.ID, query)
+	}
+}
+
 func TestPaletteDoesWhatIsAtItsCursor(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
