@@ -55,7 +55,7 @@ func TestSlowWrongInputIsAnsweredBesideItsField(t *testing.T) {
 		// This dialog keeps its values and shows the first problem, so its fields come last to first.
 		{"new", "more", "speed=9", "speed"},
 		{"new", "latency-max", "5", "from 10 to"},
-		{"new", "timeout-min", "soon", "Write a time"},
+		{"new", "timeout-min", "soon", "Election timeout: write a time"},
 		{"propose-key", "times", "201", `"201" (legal: 1 to 200)`},
 		{"propose-key", "key", " ", "empty"},
 		{"hostility", "count", "many", "many"},

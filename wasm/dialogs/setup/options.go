@@ -3,7 +3,6 @@ package setup
 import (
 	"cmp"
 	"maps"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -78,15 +77,15 @@ func (m *Model) LimitsMessages() bool {
 // parseOptions returns the chosen configuration. FieldMore wins over the other fields.
 func (m *Model) parseOptions() (core.Config, Problem) {
 	c := m.usual
-	shortest, longest, inTimeout := m.parseRange(FieldTimeoutMin, FieldTimeoutMax)
-	fastest, slowest, inLatency := m.parseRange(FieldLatencyMin, FieldLatencyMax)
+	shortest, longest, inTimeout := m.parseRange("Election timeout", FieldTimeoutMin, FieldTimeoutMax)
+	fastest, slowest, inLatency := m.parseRange("Latency", FieldLatencyMin, FieldLatencyMax)
 	if p := cmp.Or(inTimeout, inLatency); p.Field != "" {
 		return c, p
 	}
 	c.Link.LatencyMin, c.Link.LatencyMax = fastest, slowest
 	for _, field := range []string{FieldRule, FieldPreVote, FieldCheckQuorum} {
 		if err := c.SetOption(field, cmp.Or(m.Values[field], "false")); err != nil {
-			return c, Problem{field, err.Error()}
+			return c, Problem{field, action.Reason(err)}
 		}
 	}
 	more, err := action.ParseAssignments(m.Values[FieldMore])
@@ -94,7 +93,7 @@ func (m *Model) parseOptions() (core.Config, Problem) {
 		err = cmp.Or(err, c.SetOption(name, more[name]))
 	}
 	if err != nil {
-		return c, Problem{FieldMore, err.Error()}
+		return c, problemInMore(err)
 	}
 
 	tick := max(c.TickInterval, 1) // FieldMore may have changed it. Validate refuses 0.
@@ -112,25 +111,28 @@ func (m *Model) parseOptions() (core.Config, Problem) {
 		}
 	}
 	if err := c.Validate(); err != nil {
-		return c, Problem{FieldMore, err.Error()}
+		return c, problemInMore(err)
 	}
 	return c, Problem{}
+}
+
+func problemInMore(err error) Problem {
+	return Problem{FieldMore, say.Fill("More options: {problem}", action.Reason(err))}
 }
 
 // timeMax is the longest time that suits both a timeout and a link.
 const timeMax = min(core.DelayMax, core.ElectionTickMax*core.Millisecond)
 
-func (m *Model) parseRange(lowField, highField string) (low, high core.Time, p Problem) {
-	low, inLow := m.parseTime(lowField, 0)
-	high, inHigh := m.parseTime(highField, low)
+func (m *Model) parseRange(name say.Text, lowField, highField string) (low, high core.Time, p Problem) {
+	low, inLow := m.parseTime(name, lowField, 0)
+	high, inHigh := m.parseTime(name, highField, low)
 	return low, high, cmp.Or(inLow, inHigh)
 }
 
-func (m *Model) parseTime(field string, least core.Time) (core.Time, Problem) {
-	ms, err := strconv.ParseFloat(strings.TrimSpace(m.Values[field]), 64)
-	t := math.Round(ms * float64(core.Millisecond))
-	if err == nil && t >= float64(least) && t <= float64(timeMax) {
-		return core.Time(t), Problem{}
+func (m *Model) parseTime(name say.Text, field string, least core.Time) (core.Time, Problem) {
+	t, err := action.ParseAmount(m.Values, field, action.TimeUnits(core.Millisecond), least, timeMax)
+	if err == nil {
+		return t, Problem{}
 	}
-	return 0, Problem{field, say.Fill("Write a time from {least} to {most} ms.", formatMs(least), formatMs(timeMax))}
+	return 0, Problem{field, say.Fill("{name}: write a time from {least} to {most} ms.", name, formatMs(least), formatMs(timeMax))}
 }

@@ -102,6 +102,26 @@ func TestTheRuleOfFigure8LimitsMessages(t *testing.T) {
 	require.Equal(t, "seed=2", m.Setup.Values[setup.FieldMore])
 }
 
+func TestASecondEditKeepsTheFirst(t *testing.T) {
+	t.Parallel()
+	m := opened(t, setup.Empty, "latency-max", "50 ms")
+	pagetest.Send(t, m, app.Submit{})
+	pagetest.Press(t, m, action.NewCluster)
+	enter(t, m, "timeout-max", "0.4 s")
+	require.Equal(t, "50 ms", m.Setup.Values[setup.FieldLatencyMax])
+	pagetest.Send(t, m, app.Submit{})
+	require.Regexp(t, "latency-max-us=50000 .*election-tick-top=400", m.Session.Script())
+}
+
+func TestProblemsShowTheNameOfTheirField(t *testing.T) {
+	t.Parallel()
+	for field, want := range map[string]string{"latency-min": "^Latency: ", "timeout-max": "^Election timeout: ", "more": "^More options: unknown"} {
+		m := opened(t, setup.Empty, field, "x=1")
+		pagetest.Send(t, m, app.Submit{})
+		require.Regexp(t, want, m.Setup.Problem.Text)
+	}
+}
+
 func TestProblemsNameTheirField(t *testing.T) {
 	t.Parallel()
 	for field, texts := range map[string][]string{
