@@ -44,7 +44,14 @@ func (m *Model) Register(actions ...action.Action) {
 }
 
 // All returns all actions.
-func (m *Model) All() []action.Action { return m.table }
+func (m *Model) All() []action.Action {
+	for i := range m.table { // in place, because every frame calls this
+		if a := &m.table[i]; a.CurrentHelp != nil {
+			a.Help = a.CurrentHelp()
+		}
+	}
+	return m.table
+}
 
 // ByID returns an action, or false if the ID is unknown.
 func (m *Model) ByID(id action.ID) (action.Action, bool) {
