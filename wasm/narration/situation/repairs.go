@@ -8,6 +8,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/app/action"
 )
 
 // A repair only ends faults, so repairs can't go round in a circle.
@@ -73,7 +74,7 @@ func (f *facts) start(missing []core.NodeID) Move {
 	if missing == nil {
 		return Move{}
 	}
-	return move(say.Fill("Start {nodes}", names(missing)), core.AddNodes{Count: int(slices.Max(missing)) - len(f.Frame.Nodes)})
+	return move(say.Fill("Start {nodes}", names(missing)), action.AddNodes(f.History.Cluster(), int(slices.Max(missing))-len(f.Frame.Nodes)))
 }
 
 // heal ends all cuts and losses. The links keep their other settings.

@@ -144,3 +144,12 @@ func TestAnUnchangedValueIsNotStale(t *testing.T) {
 	doAll(t, m, "partition 1; campaign 2; stabilize; read 1 x")
 	require.NotContains(t, rest(t, m).Sentence, "stale")
 }
+
+func TestASuggestedNodeGetsTheMembersTimeouts(t *testing.T) {
+	t.Parallel()
+	m := ledBy1(t, 1, 1, "")
+	doAll(t, m, "crash 1; restart 1 election-tick=900 election-tick-top=1800; run for 2s; propose-conf-change 1 v2; run for 1s; propose 1 set x 1")
+	require.Equal(t, "Start S2", rest(t, m).Moves[0].Label)
+	pagetest.Click(t, m, action.Suggestion, "0")
+	require.Equal(t, 900, m.Session.History().Cluster().Nodes()[1].Options().ElectionTick)
+}
