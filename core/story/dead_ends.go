@@ -30,6 +30,9 @@ func (n *Narrator) tellDeadEnd(fx core.TimerFired) {
 
 // whyHeartbeatIsIgnored describes a non-voter that ignores the leader. It has no election timer, so the leader's timer triggers the check.
 func (n *Narrator) whyHeartbeatIsIgnored(leader *core.Node) Item {
+	if leader != deadend.Leader(n.cluster) { // It is right to ignore a leader that has been replaced.
+		return Item{}
+	}
 	for _, peer := range n.cluster.Nodes() {
 		end := deadend.IgnoredLeader(n.cluster, leader, peer)
 		if end.Kind != deadend.None && !membership.IsVoter(peer.Membership(), peer.ID()) {

@@ -76,3 +76,11 @@ func TestOnlyADroppedChangeIsAwaitedInVain(t *testing.T) {
 		require.Equal(t, want, deadend.AwaitsDroppedChange(leader), "after %q", more)
 	}
 }
+
+func TestARefusalIsNotToBlameIfADiskHangs(t *testing.T) {
+	t.Parallel()
+	for _, hanging := range []string{"2", "4"} {
+		c := clusterAfter(t, "promoted-learner-has-longest-log", "disk "+hanging+" hang")
+		require.Zero(t, deadend.InElection(c).Others, hanging)
+	}
+}

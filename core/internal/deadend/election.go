@@ -104,11 +104,13 @@ func longestLogWithoutVote(c *core.Cluster) DeadEnd {
 }
 
 // refusedBy returns the voters that reach a majority, ask a node for its vote, and have too short a log to get it.
+// A node whose disk hangs can neither ask nor vote.
 func refusedBy(c *core.Cluster, n *core.Node) nodeset.Set {
-	return reachOf(c, n) & nodesWhere(c, func(candidate *core.Node) bool {
+	working := nodesWhere(c, func(other *core.Node) bool { return !other.DiskHangs() })
+	return working & reachOf(c, n) & nodesWhere(c, func(candidate *core.Node) bool {
 		voters := votersOf(candidate)
 		asks := isVoter(candidate) && voters.All().Has(n.ID())
-		return asks && RefusesLog(n, past.LastID(candidate)) && voters.IsQuorum(reachOf(c, candidate))
+		return asks && RefusesLog(n, past.LastID(candidate)) && voters.IsQuorum(working&reachOf(c, candidate))
 	})
 }
 
