@@ -66,7 +66,7 @@ func (s *Survey) addState(values []view.Pair, sessions []view.Session) {
 
 func (s *Survey) addLoss(was, is *view.Node) {
 	loss := lossBetween(was, is)
-	isUnsaved := func(e view.Entry) bool { return !e.OnDisk }
+	isUnsaved := func(e LostEntry) bool { return e.InCrash }
 	crashed := was.Up && !is.Up
 	losesUnsaved := crashed && (was.Term != is.Term || was.Vote != is.Vote || slices.ContainsFunc(loss.Entries, isUnsaved))
 	losesSaved := loss.Disk != (Ballot{}) || !was.Up && len(loss.Entries) > 0

@@ -19,15 +19,22 @@ type Ballot struct {
 
 // Loss is what a node has lost.
 type Loss struct {
-	Entries []view.Entry // that were overwritten, or lost with the memory or the disk
-	Memory  Ballot       // as it was before a crash
-	Disk    Ballot       // as it was before the disk was wiped or replaced
+	Entries []LostEntry // that were overwritten, or lost with the memory or the disk
+	Memory  Ballot      // as it was before a crash
+	Disk    Ballot      // as it was before the disk was wiped or replaced
+}
+
+// LostEntry is an entry that a node no longer has.
+type LostEntry struct {
+	view.Entry
+	InCrash bool // it was only in memory when the node crashed
 }
 
 // lossBetween returns what a node has lost between two frames. Compaction loses nothing. The frames don't show which of the
 // other entries a snapshot includes, so Trace takes those out.
 func lossBetween(was, is *view.Node) (loss Loss) {
-	if was.Up && !is.Up {
+	hasCrashed := was.Up && !is.Up
+	if hasCrashed {
 		loss.Memory = Ballot{was.Term, was.Vote}
 	}
 	forgotVote := is.Saved.Term == was.Saved.Term && was.Saved.Vote != 0 && is.Saved.Vote == 0
@@ -39,7 +46,7 @@ func lossBetween(was, is *view.Node) (loss Loss) {
 		if e.ID.Index <= kept || TermAt(&is.Log, e.ID.Index) == e.ID.Term {
 			break
 		}
-		loss.Entries = append(loss.Entries, e)
+		loss.Entries = append(loss.Entries, LostEntry{e, hasCrashed && !e.OnDisk})
 	}
 	return loss
 }
@@ -85,7 +92,7 @@ func (m *Model) Trace(id core.NodeID) (all Loss) {
 		}
 	}
 	n, _ := m.session.Frame.Node(id)
-	all.Entries = slices.DeleteFunc(all.Entries, func(e view.Entry) bool {
+	all.Entries = slices.DeleteFunc(all.Entries, func(e LostEntry) bool {
 		return e.ID.Index <= n.CoveredIndex() && !m.session.Checks().Replaced(e.ID)
 	})
 	return all

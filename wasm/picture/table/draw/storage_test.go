@@ -140,3 +140,21 @@ func TestThePaletteFindsStorage(t *testing.T) {
 		require.Contains(t, found, action.ToggleDisks, query)
 	}
 }
+
+func TestACrashLosesAnUnsavedEntryFromMemory(t *testing.T) {
+	t.Parallel()
+	const crash = "propose 1 set x 2\ncrash 1\n"
+	m := logsAfter(t, 3, crash)
+	require.Contains(t, attribute(m, "log.1.lost.3", "aria-label"), "lost from memory")
+	require.Equal(t, "lost", wordsOf(m, "log.1.deleted"))
+
+	for _, commands := range []string{crash, crash + "restart 1\n"} {
+		m = logsAfter(t, 3, commands)
+		pagetest.Click(t, m, action.SetView, "storage")
+		require.Contains(t, attribute(m, "log.1.lost.3", "aria-label"), "lost from memory")
+		require.Less(t, scenetest.Number(t, attribute(m, "log.1.lost.3.box", "y")), m.Table.Layout().LineHeight(), commands)
+	}
+
+	m = logsAfter(t, 3, split+"heal\ntick-heartbeat 2\nstabilize\n")
+	require.Equal(t, "deleted", wordsOf(m, "log.1.deleted"), "an entry that was overwritten")
+}

@@ -13,7 +13,7 @@ import (
 
 // trace is an entry that a node has just lost, or several in a block.
 type trace struct {
-	view.Entry
+	table.LostEntry
 	indexes  table.Column
 	hasWords bool
 	isDigit  bool // its only word is its term
@@ -24,8 +24,18 @@ type trace struct {
 // Translators: stands before the entries that a node has just removed from its log.
 const deletedWord say.Text = "deleted"
 
+// words returns what has become of the entry: in one word, and as the trace's accessible name.
+func (t trace) words() (word, name say.Text) {
+	what := describeRange(t.indexes, t.Entry)
+	if t.InCrash {
+		return "lost", say.Fill("lost from memory: {entry}", what)
+	}
+	return deletedWord, say.Fill("deleted: {entry}", what)
+}
+
 // findTraces returns at most one trace for each column. They hang below the row, as thin strips if the layout has no line for them.
 // Without that line, or with disks, they stay in their old places while those are free, except in the view Storage.
+// What a crash has lost stays in the line of the memory, because it was never on the disk.
 func (r *row) findTraces(c *canvas) (traces []trace) {
 	for _, column := range c.grid {
 		t := r.lostIn(column.Column)
@@ -36,6 +46,7 @@ func (r *row) findTraces(c *canvas) (traces []trace) {
 		t.box.Left, t.box.Right = column.Span(t.indexes.First, t.indexes.Last)
 		t.hasWords, t.isDigit = c.showsTerms(column), column.Form == table.Digit
 		switch isFree := t.indexes.First > r.node.Log.Last().Index; {
+		case t.InCrash && c.DiskWidth > 0 && (isFree || !r.node.Up):
 		case isFree && !c.Storage && (c.DiskWidth > 0 || c.Below == 0):
 		case c.Below > 0:
 			t.box.Top, t.isBelow = c.RowHeight()+c.TagRoom()+1, true
@@ -61,7 +72,7 @@ func (r *row) lostIn(column table.Column) (t trace) {
 			continue // The node has got it back, or it isn't gone yet.
 		}
 		if t.ID.Index == 0 {
-			t.Entry, t.indexes.First = e, index
+			t.LostEntry, t.indexes.First = e, index
 		}
 		t.indexes = table.Column{First: min(t.indexes.First, index), Last: max(t.indexes.Last, index)}
 	}
@@ -76,7 +87,7 @@ func (r *row) stampTraces(s *ui.StampBuffer) {
 	for _, t := range r.traces {
 		s.AddNumbers(uint64(t.indexes.First), uint64(t.indexes.Last), uint64(t.ID.Term))
 		s.AddText(t.Label)
-		s.AddBools(t.OnDisk, t.isBelow)
+		s.AddBools(t.OnDisk, t.InCrash, t.isBelow)
 	}
 }
 
@@ -84,9 +95,9 @@ func (r *row) stampTraces(s *ui.StampBuffer) {
 func (r *row) drawTraces(c *canvas, parent string) {
 	for _, t := range r.traces {
 		key, at := r.key+".lost."+indexText(t.indexes.First), t.box.Centre()
-		what := describeRange(t.indexes, t.Entry)
+		_, name := t.words()
 		class := "gone " + ui.TermClass(t.ID.Term) + ui.When(t.isBelow, " below") + ui.When(!t.hasWords, " sliver")
-		c.cell(parent, key, "img", say.Fill("deleted: {entry}", what), "class", class, "data-testid", key)
+		c.cell(parent, key, "img", name, "class", class, "data-testid", key)
 		if !t.hasWords {
 			c.RoundedBox(key, key+".box", "", t.box, 1.5)
 			c.Add(key, key+".strike", "svg:path", "d", ui.PathThrough(stage.Pixel{X: t.box.Left - 1, Y: at.Y}, stage.Pixel{X: t.box.Right + 1, Y: at.Y}))
@@ -106,7 +117,8 @@ func (r *row) drawTraces(c *canvas, parent string) {
 	if len(r.traces) == 0 || !r.traces[0].isBelow {
 		return
 	}
-	if box := r.traces[0].box; box.Left-table.ColumnGap-c.NameWidth >= smallWidth(deletedWord) {
-		c.Label(parent, r.key+".deleted", deletedWord, baseline(box.Left-6, box.Centre().Y, smallSize), smallSize, "end soft")
+	word, _ := r.traces[0].words()
+	if box := r.traces[0].box; box.Left-table.ColumnGap-c.NameWidth >= smallWidth(word) {
+		c.Label(parent, r.key+".deleted", word, baseline(box.Left-6, box.Centre().Y, smallSize), smallSize, "end soft")
 	}
 }
