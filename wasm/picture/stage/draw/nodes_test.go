@@ -132,3 +132,22 @@ func TestALessonTagsThePastThatExplainsADecision(t *testing.T) {
 	require.Equal(t, "already voted for S2", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "first-election.7", ringSize)), "tag.S3"))
 	require.Equal(t, "led term 2, was frozen", scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, "leader-crash.11", ringSize)), "tag.S2"))
 }
+
+func TestOnlyANodeThatIsNoMemberIsCalledOutside(t *testing.T) {
+	t.Parallel()
+	const (
+		added   = "add-nodes 1\npropose-conf-change 1 v4\nstabilize\ntick-heartbeat 1\nstabilize\npower-cut\n"
+		removed = "add-nodes 1\npropose-conf-change 1 v4\nstabilize\npropose-conf-change 1 r4\nstabilize\n"
+		restart = "restart 1 async-storage-writes=true\n" // It replays its log later.
+	)
+	for lines, isOutside := range map[string]bool{
+		added + restart: false,
+		added + "restart 4 async-storage-writes=true\n": false,
+		removed:               true,
+		removed + "crash 4\n": true,
+		removed + "power-cut\n" + restart + "stabilize\n": true,
+	} {
+		node, _ := scenetest.Find(scene.Draw(scenetest.AfterScript(t, ledBy1(3)+lines)), "node.4")
+		require.Equal(t, isOutside, strings.Contains(scenetest.Attr(node, "aria-label"), "outside"), lines)
+	}
+}
