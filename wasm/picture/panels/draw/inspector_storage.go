@@ -39,7 +39,6 @@ func drawDisk(b *ui.Builder, m *app.Model, n *view.Node) {
 		"vote", n.Saved.Vote.String(),
 		"commit index", fmt.Sprint(n.Saved.Commit),
 		"log", logText(int(last.Index-compacted.Index), ui.LogIDText(last)),
-		"configuration", ui.When(!n.Up, n.Membership.Text()),
 		"speed", ui.Commas(ui.When(n.DiskSpeed != 0 || n.DiskHangs, n.DiskText()), ui.When(n.Stuck, "and the node waits for it")),
 		"snapshot", ui.When(n.Log.Snapshot.ID.Index == 0, "none"))
 	if n.Log.Snapshot.ID.Index > 0 {

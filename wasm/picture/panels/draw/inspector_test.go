@@ -12,6 +12,7 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
 )
 
 func TestInspectorOfAnEntryAClientAndItsSession(t *testing.T) {
@@ -81,4 +82,22 @@ func TestInspectorNamesARequestByItsKind(t *testing.T) {
 		require.NoError(t, m.Do("stabilize"))
 		require.Contains(t, scenetest.Words(m, "request.1#"), want+" · answered")
 	}
+}
+
+func TestInspectorDoesNotSayThatACrashedNodeReplied(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, pagetest.Three+"campaign 1\nstabilize\npropose 1 set x 1\nprocess-ready 1\ncrash 1\n")
+	pagetest.Click(t, m, action.SelectEntry, "2")
+	require.Regexp(t, `reply \| in doubt, event \d+$`, scenetest.Words(m, "index"))
+}
+
+func TestInspectorGivesNoMembershipForANodeThatIsDown(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, pagetest.Three+"campaign 1\nstabilize\nadd-nodes 1\npropose-conf-change 1 v4\nstabilize\ncrash 1\n")
+	pagetest.Click(t, m, action.SelectNode, "1")
+	m.Panels.Open(panels.TabInspector)
+	said := scenetest.Outline(m, ui.RootInspector)
+	require.Contains(t, said, "S1 is down")
+	require.NotContains(t, said, "counts as")
+	require.NotContains(t, said, "voters 1 2 3")
 }
