@@ -105,7 +105,7 @@ func TestAWriteThatIsSentTwiceTakesEffectOnce(t *testing.T) {
 	headlinesToRest(t, m)
 	m.Commands.SetRequest("x+b")
 	pagetest.Press(t, m, action.ProposeTwice)
-	require.Contains(t, headlinesToRest(t, m), "Four followers skip an update of x")
+	require.Contains(t, headlinesToRest(t, m), "Four followers skip the duplicate of an update of x")
 	require.Equal(t, "ab", m.Session.Frame.Nodes[1].Values[0].Value)
 
 	for _, query := range []string{"retry", "duplicate", "session"} {

@@ -103,6 +103,7 @@ func TestThePaperIsNotCreditedWithWhatOnlyTheLibraryDoes(t *testing.T) {
 		{"campaign 1; campaign 2; go", "gives up", "stays a candidate", false},
 		{"go; propose $F set x 1", "forwards", "tells the client who leads", false},
 		{"go; propose $L set x 1; go; crash $F; restart $F; go", "applies", "loses the commit index", false},
+		{"go; crash $F; restart $F", "restarted", "loses the commit index", false},
 		{"go; transfer-leadership from=$L to=$F; go", "asks for votes", "no leadership transfer", false},
 		{"go; propose-conf-change $L\nl$F; go", "commits", "as soon as it is in its log", false},
 		{"go; propose-conf-change $L\nr$L; go", "still leads", "removed leader steps down", false},
@@ -122,6 +123,76 @@ func TestThePaperIsNotCreditedWithWhatOnlyTheLibraryDoes(t *testing.T) {
 			l.Panels.Tab = panels.TabWhy
 			require.Contains(t, strings.Join(scenetest.TextsOf(scene.Draw(l.Model), "why-paper"), ""), row.rule, l.text.String())
 			require.Equal(t, row.rule != "", s.Source == "")
+		})
+	}
+}
+
+// wordsAfter presses buttons in the page's first cluster, and returns what the page has said. "crash:2" names a node, and "rest"
+// presses Next until the page sums up.
+func wordsAfter(t *testing.T, buttons string) (said string) {
+	config, nodes := app.DefaultCluster()
+	l := newLecture(t, nodes, func(c *core.Config) { *c = config })
+	press := func(id action.ID, arg string) (sumsUp bool) {
+		require.NoError(t, l.Update(app.Act{ID: id, Arg: arg}), id)
+		if now := l.Session.Situation(); now != nil {
+			said += now.Headline + ". " + now.Sentence + "\n"
+			return true
+		}
+		said += l.describe()
+		return false
+	}
+	for button := range strings.FieldsSeq(buttons) {
+		if id, arg, _ := strings.Cut(button, ":"); id != "rest" {
+			press(action.ID(id), arg)
+			continue
+		}
+		for presses := 0; !press(action.Next, ""); presses++ {
+			require.Less(t, presses, 40, said)
+		}
+	}
+	return said
+}
+
+func TestFreePlayMakesNoFalseClaim(t *testing.T) {
+	for _, row := range []struct{ name, buttons, says, never string }{
+		{"a retry while a snapshot is pending", "rest crash:5 propose rest snapshot:1 restart:5 read rest", "S1 sends S5 a snapshot", "retries"},
+		{"a term that was won", "rest crash:1 crash:2 rest crash:4 crash:5 rest restart-all rest", "wins term 2", "share the votes of term 2"},
+		{"a replaced leader", "rest isolate:1 rest demote:3 rest remove:1 rest heal rest", "ignore S1’s message", "ignores the leader, S1"},
+		{"a candidate whose disk hangs", "rest crash:3 remove:2 rest crash:1 restart:3 disk-hang:3 rest", "the disk of S3 hangs", "refuses shorter logs"},
+		{"a term that a node has just entered", "rest crash:1 rest read restart:1 crash:4 rest", "in term 2, so they answer", "still in term"},
+		{"an unsaved snapshot", "rest crash:3 propose rest snapshot:1 restart:3 disk-hang:3 rest", "S1 leads without S3", "needs entries"},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			said := wordsAfter(t, row.buttons)
+			require.Contains(t, said, row.says)
+			require.NotContains(t, said, row.never)
+		})
+	}
+}
+
+func TestStopsAboutStorageSayOnlyWhatApplies(t *testing.T) {
+	const (
+		first    = "go; propose $L @anna/2 set x 1; go; !; "
+		deposed  = "go; partition $L; propose $L set x 1; propose $L set x 2; propose $L set x 3; go; "
+		compacts = "snapshot $N; compact $N 2; !; heal; go"
+	)
+	for _, row := range []struct{ name, steps, says, never string }{
+		{"a duplicate", first + "propose $L @anna/2 set x 1; go", "skips the duplicate of x=1 and answers. This request was already applied at index 2", "skip x=1"},
+		{"a reused number", first + "propose $L @anna/2 set x 2; go", "skips x=2 and answers", "duplicate"},
+		{"a lower number", first + "propose $L @anna/1 set x 1; go", "skips x=1 and answers", "duplicate"},
+		{"a log that shrinks", deposed + "disk $L hang; !; heal; go", "The log has changed only in memory", "grown"},
+		{"a snapshot over later entries", deposed + compacts, "even later entries", "retries"},
+		{"a snapshot over a short log", lagging + "; go", "so it replaces the state machine.", "later entries"},
+		{"a restart", "go; crash $F; !; restart $F", "commit index 1. ", "paper"},
+		{"a disk that hangs", "go; !; disk $F hang", "began to hang. Raft keeps running", "hangs"},
+		{"a disk with waiting writes", "go; disk $F hang; propose $L set x 1; go; !; disk $F 100%", "works again. It will do the waiting writes", "No writes"},
+		{"a disk without waiting writes", "go; disk $F hang; !; disk $F 100%", "works again. No writes were waiting", "It will do"},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			l := newLecture(t, 3, func(*core.Config) {})
+			l.play(row.steps)
+			require.Contains(t, l.text.String(), row.says)
+			require.NotContains(t, l.text.String(), row.never)
 		})
 	}
 }

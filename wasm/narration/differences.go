@@ -39,8 +39,9 @@ func PaperRule(d *view.Decision) say.Text {
 }
 
 const (
-	noPreVote  say.Text = "A node that times out starts an election at once (§5.2). Pre-votes come from the dissertation (§9.6)."
-	changeRule say.Text = "Every change of voters goes through a joint configuration, and a node uses a configuration as soon as it is in its log (§6)."
+	noPreVote        say.Text = "A node that times out starts an election at once (§5.2). Pre-votes come from the dissertation (§9.6)."
+	changeRule       say.Text = "Every change of voters goes through a joint configuration, and a node uses a configuration as soon as it is in its log (§6)."
+	commitIsVolatile say.Text = "A crash loses the commit index, so a node applies no entry until it has learned again what is committed (Figure 2)."
 )
 
 // paperRule is like PaperRule, for an act.
@@ -61,7 +62,7 @@ func (t *teller) paperRule(a *act) say.Text {
 	case a.Kind == stop.StepsBack && a.nextIndex() != a.Last:
 		return "After a refusal, the leader goes back by one entry, or optionally by one term (§5.3)."
 	case a.Kind != stop.Action && mark.Kind == core.KindRestart && a.Entry != nil:
-		return "A crash loses the commit index, so a node applies no entry until it has learned again what is committed (Figure 2)."
+		return commitIsVolatile
 	case a.Kind == stop.StoresOwn:
 		return "The leader’s own disk isn’t treated separately. Writing while sending comes from the dissertation (§10.2.1)."
 	case a.Kind == stop.Forwards:

@@ -1,6 +1,7 @@
 package narration
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 
@@ -174,6 +175,9 @@ func (t *teller) logDeed(a *act) *Deed {
 	case stop.LeavesJoint:
 		return fixed("{leader} leaves the joint configuration", a.Node)
 	case stop.Skips:
+		if a.original() != nil {
+			return NewDeed("{nodes} skips the duplicate of {request}", "{nodes} skip the duplicate of {request}", a.lastEntry())
+		}
 		return NewDeed("{nodes} skips {entries}", "{nodes} skip {entries}", a.entries())
 	case stop.TakesSnapshot:
 		return fixed("{node} takes a snapshot", a.Node)
@@ -218,6 +222,8 @@ func (t *teller) requestDeed(a *act) *Deed {
 		switch {
 		case a.count > 1:
 			return fixed("{node} answers {count} requests", a.Node, a.count)
+		case t.isSkipped(a) && t.find(stop.Skips, a.Node).original() != nil:
+			return fixed("{node} skips the duplicate of {request} and answers", a.Node, a.lastEntry())
 		case t.isSkipped(a):
 			return fixed("{node} skips {request} and answers", a.Node, a.lastEntry())
 		}
@@ -258,6 +264,17 @@ func (t *teller) readDeed(a *act) *Deed {
 func (t *teller) isSkipped(a *act) bool {
 	skip := t.find(stop.Skips, a.Node)
 	return skip != nil && skip.Last == a.Last
+}
+
+// original returns the change that applied a skipped request at an earlier index, or nil. A session also skips requests that
+// are not duplicates: those that come after a higher number, or that reuse a number.
+func (a *act) original() *stop.Change {
+	if a.IsRefused {
+		return nil
+	}
+	return a.Earlier(func(o *stop.Change) bool {
+		return o.Kind == stop.Applies && o.Last < a.Last && bytes.Equal(o.Entry.GetData(), a.Entry.GetData())
+	})
 }
 
 // hasSent reports whether the last entry of an act is on its way to a follower.

@@ -12,7 +12,7 @@ import (
 func (t *teller) logReason(a *act) *Deed {
 	switch a.Kind {
 	case stop.Accepts:
-		return fixed("The log has grown only in memory so far, and an acknowledgement must wait for the disk.")
+		return fixed("The log has changed only in memory so far, and an acknowledgement must wait for the disk.")
 	case stop.StoresOwn:
 		return fixed("Even a leader’s own copy counts only once it is on disk.")
 	case stop.Stores:
@@ -109,7 +109,7 @@ func (t *teller) commitReason(a *act) *Deed {
 	case len(a.was().Membership.Outgoing) > 0:
 		return fixed("With {node}’s copy, it has counted a majority of both the old and the new voters.", holder)
 	case a.count > 1:
-		return fixed("One after the other, they have reached a majority, the last with {node}’s copy.", holder)
+		return fixed("The entries reached a majority one after another; {node}’s copy completed the last.", holder)
 	case a.First < a.Last:
 		return fixed("{node}’s copy makes a majority for index {index}, and that commits everything before it, too.", holder, a.Last)
 	case a.hasEntryOfKind(view.KindConfiguration):
@@ -158,7 +158,11 @@ func (t *teller) snapshotReason(a *act) *Deed {
 			return fixed("It has already committed index {index}, so the snapshot has nothing new for it.", a.Last)
 		}
 	case stop.Installs:
-		return fixed("The snapshot holds the result of all entries up to index {index}, so it replaces the state machine. The log had no entry with that index and term, so all of the log goes, even later entries. A matching log would stay.", a.Last)
+		why := say.Fill("The snapshot holds the result of all entries up to index {index}, so it replaces the state machine.", a.Last)
+		if a.was().Log.Last().Index > a.Last {
+			why = say.Sentences(why, say.Text("The log had no entry with that index and term, so all of the log goes, even later entries. A matching log would stay."))
+		}
+		return Finished(why)
 	}
 	return nil
 }

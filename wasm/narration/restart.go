@@ -31,12 +31,15 @@ func (s Subject) WithRestartDetails(h *history.History) *Subject {
 	if s.Moment.Effects.First(core.KindOptionsChanged) != nil { // The old sentence names the options.
 		s.Others = append([]say.Text{s.Sentence}, s.Others...)
 	}
+	down := &s.Moment.Before.Nodes[fx.Node-1]
+	if down.Saved.Commit > 0 {
+		s.PaperRule, s.Source = commitIsVolatile, ""
+	}
 	if len(restarted) == 1 {
-		down := &s.Moment.Before.Nodes[fx.Node-1]
 		s.Sentence = say.Sentences(fault, describeDisk(down), describeMachine(down.Log.Snapshot.ID.Index, fx.Durable))
 		return &s
 	}
-	s.Sentence = say.Sentences(fault, say.Text("Each reads its term, vote, entries and commit index from its disk (etcd/raft saves that index; the paper doesn’t)."))
+	s.Sentence = say.Sentences(fault, say.Text("Each reads its term, vote, entries and commit index from its disk."))
 	if restored != nil {
 		restores := NewDeed("{nodes} restores its snapshot.", "{nodes} restore their snapshots.")
 		s.Sentence = say.Sentences(s.Sentence, restores.Say(len(restored), names(restored)))
@@ -53,11 +56,7 @@ func describeDisk(n *view.Node) say.Text {
 	if count := len(n.Log.Entries); count > 0 {
 		entries = say.Count(count, "{n} entry", "{n} entries")
 	}
-	if n.Saved.Commit == 0 {
-		return say.Fill("Its disk has term {term}, {vote}, {entries} and commit index 0.", n.Saved.Term, vote, entries)
-	}
-	return say.Fill("Its disk has term {term}, {vote}, {entries} and commit index {index} (etcd/raft saves that index; the paper doesn’t).",
-		n.Saved.Term, vote, entries, n.Saved.Commit)
+	return say.Fill("Its disk has term {term}, {vote}, {entries} and commit index {index}.", n.Saved.Term, vote, entries, n.Saved.Commit)
 }
 
 func describeMachine(snapshot core.Index, isDurable bool) say.Text {

@@ -120,7 +120,7 @@ func (f *facts) mayVoteFor(n *view.Node, id core.NodeID) bool {
 
 // hasNewerLog reports whether a voter refuses a candidate because of its log.
 func hasNewerLog(voter, candidate *view.Node) bool {
-	a, b := voter.Log.Last(), candidate.Log.Last()
+	a, b := voter.WithRaftLog().Log.Last(), candidate.WithRaftLog().Log.Last()
 	if voter.Lacks(core.RuleLastTermFirst) {
 		a.Term = b.Term
 	}
