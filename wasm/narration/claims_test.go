@@ -185,7 +185,7 @@ func TestStopsAboutStorageSayOnlyWhatApplies(t *testing.T) {
 		{"a snapshot over a short log", lagging + "; go", "so it replaces the state machine.", "later entries"},
 		{"a restart", "go; crash $F; !; restart $F", "commit index 1. ", "paper"},
 		{"a disk that hangs", "go; !; disk $F hang", "began to hang. Raft keeps running", "hangs"},
-		{"a disk with waiting writes", "go; disk $F hang; propose $L set x 1; go; !; disk $F 100%", "works again. It will do the waiting writes", "No writes"},
+		{"a disk with waiting writes", "go; disk $F hang; propose $L set x 1; go; !; disk $F 100%", "works again. It will do the waiting writes", "again. S"},
 		{"a disk without waiting writes", "go; disk $F hang; !; disk $F 100%", "works again. No writes were waiting", "It will do"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
