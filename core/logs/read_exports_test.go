@@ -331,7 +331,7 @@ func TestFormsThatAreNotReadAreNamed(t *testing.T) {
 		_, err := logs.Accounts(sources([]log{{"a", content}}))
 		require.ErrorContains(t, err, says)
 		require.ErrorIs(t, err, logs.ErrNoRaft)
-		require.NotContains(t, err.Error(), "no line of etcd")
+		require.NotContains(t, err.Error(), logs.ErrNoRaft.Error())
 	}
 	text := accounts(t, append(sample(t, "healthy-start/*"), log{"db", database}))[0].Text
 	requireQuiet(t, text)

@@ -9,7 +9,7 @@
 //		fmt.Println(verdict.Reason) // S3 still lacks entry 4 after 120 s without faults
 //	}
 //
-// That is one possible future. [Explain] adds what was repaired, who won, who stayed out, and what became of open writes.
+// That is one possible future. [Explain] adds what was repaired, who won, who stayed out, and what became of pending writes.
 // [Heal] and [HealAndAsk] do the events in a run itself.
 //
 // Read verdict.go (the answers), check.go, phase.go, and then the steps of a phase: promises.go (when there is nothing to judge),

@@ -149,7 +149,7 @@ func (g *gradebook) indexPhrases(r *checked) {
 }
 
 // describeGroupsResult returns the note for a student without a result, if one names their group. Whether groups hand in together is
-// a guess, so the teacher must decide. Otherwise it returns "".
+// a guess, so the teacher must decide. It returns "" if no result does.
 func (g *gradebook) describeGroupsResult(student int) string {
 	for _, name := range g.class.groupsOf[student] {
 		if r := g.byPhrase[strings.Join(words(name), "")]; r != nil {

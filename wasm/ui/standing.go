@@ -3,11 +3,13 @@ package ui
 import (
 	"slices"
 
+	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 )
 
 // StandingOf returns the word for a node's kind of membership. Unlike Node.Standing, it doesn't call a new member "outside".
+// It returns "" if the configurations don't tell yet.
 func StandingOf(n *view.Node, f *view.Frame) say.Text {
 	if n.Standing != view.StandingOutside {
 		return n.Standing
@@ -17,5 +19,24 @@ func StandingOf(n *view.Node, f *view.Frame) say.Text {
 	if newest.Applied > n.Applied && slices.Contains(members, n.ID) {
 		return "joining" // Translators: a node that is a member, but doesn't know it yet.
 	}
-	return n.Standing
+	return When(!AwaitsChange(f, n.ID), n.Standing)
+}
+
+// AwaitsChange reports whether a membership change may be committed that neither a node nor any running voter has applied, as
+// after a power cut. Their configurations then don't tell who is a member.
+func AwaitsChange(f *view.Frame, id core.NodeID) bool {
+	var applied core.Index
+	for i := range f.Nodes {
+		if n := &f.Nodes[i]; n.Up && (n.ID == id || n.Standing == view.StandingVoter) {
+			applied = max(applied, n.Applied)
+		}
+	}
+	return slices.ContainsFunc(f.Nodes, func(n view.Node) bool {
+		for index := applied + 1; index <= max(n.Commit, n.Saved.Commit); index++ {
+			if e, has := n.Log.At(index); !has || e.Kind == view.KindConfiguration {
+				return true
+			}
+		}
+		return false
+	})
 }

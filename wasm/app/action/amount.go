@@ -18,7 +18,7 @@ var (
 	Count   = Units{"": 1}
 )
 
-// TimeUnits returns the units of a core.Time. A number without a unit is multiplied by bare.
+// TimeUnits returns the units of a core.Time. A number without a unit is multiplied by bare, or refused if that is 0.
 func TimeUnits(bare core.Time) Units {
 	const ms, s = float64(core.Millisecond), float64(1000 * core.Millisecond)
 	return Units{"": float64(bare), "us": 1, "µs": 1, "ms": ms, "msec": ms, "毫秒": ms, "s": s, "sec": s, "second": s, "seconds": s, "秒": s, "min": 60 * s}

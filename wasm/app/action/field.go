@@ -107,7 +107,7 @@ func FieldError(field string, template say.Text, values ...any) error {
 	return core.ArgumentError{Argument: field, Err: say.Error(template, values...)}
 }
 
-// errorClasses are the engine's errors whose details are clear without them.
+// errorClasses are the engine's sentinel errors. A form leaves out their text, and shows only the details that follow it.
 var errorClasses = []error{core.ErrMalformed, core.ErrOutOfRange, core.ErrConfig, core.ErrLimit, core.ErrNothingNew, core.ErrNothingPending, core.ErrNoSuchNode}
 
 // Reason returns the text of an error for a form: without the command that was refused, and without the engine's class of error.

@@ -11,7 +11,7 @@ import (
 func AddNodes(c *core.Cluster, count int) core.AddNodes {
 	options := c.Config().Options // An event with options ignores the configured ones, so it must carry them all.
 	options.ElectionTick, options.ElectionTickTop = LongestTimeouts(c)
-	if options == c.Config().Options || options.Validate() != nil {
+	if options == c.Config().Options || options.Validate() != nil { // The configured heartbeat may be too slow for these timeouts.
 		return core.AddNodes{Count: count}
 	}
 	return core.AddNodes{Count: count, Options: &options}

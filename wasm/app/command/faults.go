@@ -110,8 +110,9 @@ func (m *Model) setFaultsAndClients(v action.Values) ([]script.Action, error) {
 	if count == 0 {
 		return commands, err
 	}
+	const aQuarter core.Permille = 250
 	options := core.BaseClient()
-	options.Operations, options.Reads, options.Numbers = ClientOperations, 250, true
+	options.Operations, options.Reads, options.Numbers = ClientOperations, aQuarter, true
 	options.Timeout = max(options.Timeout, m.clientTimeout())
 	return append(commands, script.Do{Event: core.AddClients{Count: count, Options: options}}), nil
 }
@@ -155,8 +156,12 @@ func (m *Model) setNetwork(v action.Values) ([]script.Action, error) {
 	}
 	for _, id := range c.LinksApart() { // Setting the usual link has reset them.
 		own, inRange := editLink(m.linkSettings(id), shown, v)
-		if inRange != nil { // One edited latency has passed the link's other one.
-			own.LatencyMin, own.LatencyMax = usual.LatencyMin, usual.LatencyMax
+		if inRange != nil { // One edited latency has passed the link's other one, which moves along.
+			edited := own.LatencyMax
+			if edited == m.linkSettings(id).LatencyMax {
+				edited = own.LatencyMin
+			}
+			own.LatencyMin, own.LatencyMax = edited, edited
 		}
 		if m.linkSettings(id) != c.UsualLink() && own != usual {
 			commands = append(commands, script.Do{Event: core.SetLink{From: id.From, To: id.To, Link: own}})

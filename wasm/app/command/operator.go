@@ -54,7 +54,7 @@ func (m *Model) operatorActions() []action.Action {
 
 func (m *Model) forceAction() action.Action {
 	a := m.nodeAction(action.Action{
-		ID: action.ForceNewCluster, Label: "Start a new cluster from one node …", SubmitLabel: "Start a new cluster",
+		ID: action.ForceNewCluster, Label: "Force a new cluster …", SubmitLabel: "Force a new cluster",
 		Help: "Shut this node down and make it the only member, like etcd’s --force-new-cluster. You then restart it. Use this only if a majority is lost for good: writes may be lost",
 	}, anyNode, func(v action.Values) ([]script.Action, error) {
 		id, err := action.ParseNode(v["node"])

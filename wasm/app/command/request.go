@@ -7,23 +7,25 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/fsm"
-	"glassraft/wasm/english"
 )
 
 // parseRequest returns the request that the user has typed: a command of the key-value machine, or its short form as the
 // page shows it in an entry. Either may follow a session.
 func parseRequest(text string) (string, error) {
+	session, rest := cutSession(text)
 	if view.CheckRequest(text) == nil {
+		if long, _ := fsm.ParseCommand(rest); strings.Contains(long.Key, "=") && !strings.Contains(rest, `"`) { // as in set x=1, y=2
+			return "", say.Error("Write it like this: x=5, get x, del x or @anna/1 x=5.")
+		}
 		return text, nil
 	}
-	session, rest := cutSession(text)
 	command, ok := parseShortForm(rest)
 	if ok && command.Verb == fsm.Append && command.Value[0] == '+' {
 		return "", say.Error("Values are text: x=5 sets, x+a appends.")
 	}
 	request := session + command.String()
 	isValid := ok && view.CheckRequest(request) == nil
-	suggestion := say.Verbatim(english.Clip(request, suggestionLettersMax))
+	suggestion := say.Verbatim(request)
 	switch {
 	case ok && session != "" && view.CheckRequest(session+"get x") != nil:
 		return "", say.Error("A session needs a short name in plain English letters and a number from 1, as in @anna/1 x=5.")
@@ -38,15 +40,18 @@ func parseRequest(text string) (string, error) {
 }
 
 const (
-	separators           = " \t,;，；、\u3000"
-	operators            = "-*/%!<>&|^~?."
-	suggestionLettersMax = 80
+	commas     = ",;，；、"
+	separators = commas + " \t\u3000"
+	operators  = "-*/%!<>&|^~?."
 )
 
 // namesSeveralKeys reports whether a short form could mean more than one write, as x=1, y=2 and x,y=1,2 do.
 func namesSeveralKeys(c fsm.Command) bool {
-	at := strings.IndexAny(c.Value, separators)
-	return strings.ContainsAny(c.Key, separators) || at >= 0 && strings.ContainsAny(c.Value[at:], "=＝")
+	follows := func(these, those string) bool {
+		at := strings.IndexAny(c.Value, those)
+		return at >= 0 && strings.ContainsAny(c.Value[at:], these)
+	}
+	return strings.ContainsAny(c.Key, separators) || follows("=＝", separators) || follows("+→", commas)
 }
 
 // cutSession splits "@anna/1 x=1" into "@anna/1 " and the rest. The session is "" if there is none.

@@ -14,6 +14,7 @@ func TestRequestsCanBeTypedAsThePageShowsThem(t *testing.T) {
 		"set x 5": "set x 5", "x=5": "set x 5", " x = 5 ": "set x 5", "x＝5": "set x 5", "x=a b": `set x "a b"`, "x=a=b": "set x a=b",
 		"cart+tea": "append cart tea", "x:5→6": "cas x 5 6", "del x": "delete x", "get x": "get x", "x=c++": "set x c++", "append x +": "append x +",
 		"city=New York": `set city "New York"`, "max-size=3": "set max-size 3", "x=1, 2": `set x "1, 2"`, "x=-1": "set x -1", "@anna/1x=1": "",
+		"set x=1, y=2": "", `set "a=b" c`: `set "a=b" c`, "x=1 + 2": `set x "1 + 2"`,
 		"x": "", "x=": "", "=5": "", "x==5": "", "x+=5": "", "x++": "", "x ++;": "", "a b=5": "", "x:5": "", "del a b": "", "": "",
 	} {
 		got, err := parseRequest(typed)
@@ -26,7 +27,7 @@ func TestAnAmbiguousShortFormIsRefusedWithACommandThatWorks(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]string{
 		"x=1, y=2": `set x "1, y=2"`, "x=1 y = 2": `set x "1 y = 2"`, "x＝1，y＝2": "set x 1，y＝2", "x=1;y=2": "set x 1;y=2", "x,y=1,2": "set x,y 1,2",
-		"@anna/1 x=1 y=2": `@anna/1 set x "1 y=2"`, "x+a, y=2": `append x "a, y=2"`, "x-=1": "set x- 1", "x*=2": "set x* 2", "x<=2": "set x< 2",
+		"@anna/1 x=1 y=2": `@anna/1 set x "1 y=2"`, "x+a, y+b": `append x "a, y+b"`, "x-=1": "set x- 1", "x*=2": "set x* 2", "x<=2": "set x< 2",
 	} {
 		_, err := parseRequest(typed)
 		require.ErrorContains(t, err, "or type: "+want, typed)

@@ -66,6 +66,12 @@ func TestTheLinkFormFollowsTheChosenLink(t *testing.T) {
 	require.Equal(t, link(10, 20, 50), linkOf(t, m, 1, 3))
 }
 
+func TestAnEditOutlastsALinkThatHasTheSameValue(t *testing.T) {
+	t.Parallel()
+	m := after(pagetest.Leading, "link 1 3 loss=10%")(t)
+	require.Equal(t, "10", fill(t, m, action.SetLinkQuality, "loss", "10", "to", "3", "to", "2")["loss"])
+}
+
 func TestEditingTheNetworkKeepsASingleLinksOtherSettings(t *testing.T) {
 	t.Parallel()
 	m := after(pagetest.Leading, "link 1 2 latency-min-us=100000 latency-max-us=120000", "cut 2 3")(t)
@@ -73,7 +79,7 @@ func TestEditingTheNetworkKeepsASingleLinksOtherSettings(t *testing.T) {
 	require.Equal(t, link(100, 120, 100), linkOf(t, m, 1, 2))
 	require.Equal(t, link(10, 20, 100), linkOf(t, m, 2, 3))
 	set(t, m, action.SetFaults, "latency-max", "30")
-	require.Equal(t, link(10, 30, 100), linkOf(t, m, 1, 2))
+	require.Equal(t, link(30, 30, 100), linkOf(t, m, 1, 2))
 }
 
 func TestAddingClientsLeavesTheRandomFaultsAlone(t *testing.T) {
@@ -181,13 +187,17 @@ func TestFormsAcceptWhatPeopleType(t *testing.T) {
 		{action.SetElectionTimeout, "timeout", "200 ms", "timeout=200"},
 		{action.ChangeMembers, "changes", "v4, V5", "propose-conf-change 1 v4 v5"},
 		{action.Partition, "group", "S1 S2 | S3", "partition 1,2 | 3"},
-		{action.RunFor, "time", "2 ms", "wait until"},
-		{action.RunUntil, "within", "2 seconds", ""},
 	} {
 		m := pagetest.ByEvents(pagetest.Leading(t))
 		set(t, m, row.id, row.field, row.text)
 		require.Contains(t, m.Session.Script(), row.want)
 	}
+	m := pagetest.ByEvents(pagetest.Leading(t))
+	before := m.Session.Frame.Now
+	set(t, m, action.RunFor, "time", "2 ms")
+	require.Equal(t, before+2*core.Millisecond, m.Session.Frame.Now)
+	set(t, m, action.RunUntil, "within", "2 seconds")
+	require.False(t, m.Dialogs.IsOpen())
 }
 
 func TestFormsExplainARefusal(t *testing.T) {

@@ -3,6 +3,7 @@ package dialog
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strings"
 
 	"glassraft/core"
@@ -28,6 +29,8 @@ type Dialog struct {
 	Error  string // why the input was refused
 	Field  string // the field that Error is about; "" if none
 	Cursor int    // for the Palette: the index of the match that Enter chooses
+
+	edited []string // the fields that the user has changed
 }
 
 // Kind is the purpose of a dialog.
@@ -88,10 +91,12 @@ func (m *Model) edit() *Dialog {
 // Input sets a value of the open dialog, and clears an error unless it is about another field.
 func (m *Model) Input(field, text string) {
 	d := m.edit()
-	before := d.Values
-	d.Values, d.Cursor = before.With(field, text), 0
+	d.Values, d.Cursor = d.Values.With(field, text), 0
+	if !slices.Contains(d.edited, field) {
+		d.edited = append(slices.Clip(d.edited), field)
+	}
 	for _, f := range d.Action.Fields {
-		if f.Current != nil && f.Name != field && before[f.Name] == f.Current(before) {
+		if f.Current != nil && !slices.Contains(d.edited, f.Name) {
 			d.Values[f.Name] = f.Current(d.Values)
 		}
 	}

@@ -43,7 +43,7 @@ func (m *Model) Register(actions ...action.Action) {
 	}
 }
 
-// All returns all actions.
+// All returns all actions, after it has brought their help up to date.
 func (m *Model) All() []action.Action {
 	for i := range m.table { // in place, because every frame calls this
 		if a := &m.table[i]; a.CurrentHelp != nil {

@@ -35,7 +35,7 @@ func isFar(n *view.Node) bool { return n.Far }
 func (f *facts) addCosts(s *Situation) {
 	s.add(f.describeFailover())
 	s.add(f.describeClients())
-	if f.leader == nil { // The times of earlier writes don't explain that.
+	if f.leader == nil { // The times of earlier writes don't explain why nobody leads.
 		return
 	}
 	s.Writes = f.writesToCompare()

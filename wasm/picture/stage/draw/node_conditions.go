@@ -36,7 +36,7 @@ func (l *Layout) conditionsOf(n *view.Node) (list []condition) {
 	}
 	if !n.Up {
 		add(n.DownReason != "", "failed", "", "failed: see the inspector")
-		add(n.Unknown == nil && isLeftOut(l.frame, n.ID) && !awaitsChange(l.frame, n.ID), "outside", signOutside, "outside")
+		add(n.Unknown == nil && isLeftOut(l.frame, n.ID) && !ui.AwaitsChange(l.frame, n.ID), "outside", signOutside, "outside")
 		return list
 	}
 	add(n.Paused, "frozen", signPaused, "frozen")
@@ -44,8 +44,7 @@ func (l *Layout) conditionsOf(n *view.Node) (list []condition) {
 	add(n.DiskHangs, "disk hangs", signDisk, "disk hangs")
 	add(n.Standing == view.StandingLearner, "learner", signLearner, "learner")
 	standing := ui.StandingOf(n, l.frame)
-	add(standing != n.Standing, standing, "", standing)
-	add(standing == view.StandingOutside && !awaitsChange(l.frame, n.ID), standing, signOutside, standing)
+	add(n.Standing == view.StandingOutside && standing != "", standing, ui.When(standing == view.StandingOutside, signOutside), standing)
 	add(len(n.Membership.Outgoing) > 0, "joint", signJoint, "joint configuration")
 	if n.ClockSpeed != 0 {
 		add(true, say.Fill("clock {speed}", n.ClockSpeed), signClock, say.Fill("clock at {speed}", n.ClockSpeed))
@@ -79,25 +78,6 @@ func isLeftOut(f *view.Frame, id core.NodeID) bool {
 		}
 	}
 	return hasVoters
-}
-
-// awaitsChange reports whether a membership change may be committed that neither a node nor any running voter has applied, as
-// after a power cut. Their configurations then don't tell who is a member.
-func awaitsChange(f *view.Frame, id core.NodeID) bool {
-	var applied core.Index
-	for i := range f.Nodes {
-		if n := &f.Nodes[i]; n.Up && (n.ID == id || n.Standing == view.StandingVoter) {
-			applied = max(applied, n.Applied)
-		}
-	}
-	return slices.ContainsFunc(f.Nodes, func(n view.Node) bool {
-		for index := applied + 1; index <= max(n.Commit, n.Saved.Commit); index++ {
-			if e, has := n.Log.At(index); !has || e.Kind == view.KindConfiguration {
-				return true
-			}
-		}
-		return false
-	})
 }
 
 // describeUnseen returns the end of a node's accessible name: its commit index and its conditions.
