@@ -115,6 +115,14 @@ func TestAStudentWithoutAResultGetsANoteIfOneNamesTheirTeam(t *testing.T) {
 	require.Equal(t, "yyyN--", marks(book))
 	require.Contains(t, book.Students[3].Note, "Blue.txt names this student's group, “Blue”")
 
+	for path, row := range map[string]struct{ heading, own, other, want string }{
+		"Group 1.txt": {"Project Group", "1", "2", "N"}, "team01.txt": {"Team Number", "1", "2", "N"}, "Red.txt": {"Team", "Team Red", "Team Blue", "N"},
+		"teamred.txt": {"Team", "Red", "Blue", "N"}, "红队作业.txt": {"Team", "红队", "蓝队", "N"}, "hw 1.txt": {"Team Number", "1", "2", "-"},
+	} {
+		class := fmt.Sprintf("Name,%s\nAnn Lee,%s\nLi Chen,%[2]s\nMia Cole,%s\nDana Rew,%[3]s\n", row.heading, row.own, row.other)
+		require.Equal(t, "y"+row.want+"--", marks(bookOf(t, class, solvedBy(t, path, "Ann Lee")...)), path)
+	}
+
 	large := teams
 	for _, letter := range "abcdefghijk" {
 		large += fmt.Sprintf("Bo Diaz%c,Green\n", letter)

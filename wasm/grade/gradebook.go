@@ -27,7 +27,7 @@ type gradebook struct {
 	handedIn    [][]*checked        // by student
 	concerning  [][]*checked        // by student: what doesn't count for them, although a clue fits them
 	open        []*checked          // what could be anybody's
-	byPhrase    map[string]*checked // the first result that contains each phrase, keyed without spaces
+	byPhrase    map[string]*checked // the first result that contains each phrase, by groupKey
 	seeds       map[solution][]int
 }
 

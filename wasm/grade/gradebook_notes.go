@@ -3,8 +3,10 @@ package grade
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"glassraft/core/say"
 )
@@ -134,25 +136,38 @@ func (g *gradebook) describeOpen() string {
 	return say.Fill("No result was found, but one of {count} unclear uploads could be this student's.", len(g.open))
 }
 
-// indexPhrases records the phrases of a result's path, row and signature that could be the name of a group.
+// indexPhrases records the phrases of a result's path, row and signature that could be the name of a group. A number or a letter
+// counts only after a word such as "team".
 func (g *gradebook) indexPhrases(r *checked) {
 	const nameWordsMax = 6
 	for _, text := range []string{r.path, r.cells, r.typedName()} {
-		all := words(text[:min(len(text), scanBytesMax)])
+		all := words(hanCharacter.ReplaceAllString(text[:min(len(text), scanBytesMax)], " $0 "))
 		for first := range all {
 			for end := first + 1; end <= min(first+nameWordsMax, len(all)); end++ {
 				phrase := strings.Join(all[first:end], "")
-				g.byPhrase[phrase] = cmp.Or(g.byPhrase[phrase], r)
+				if len(phrase) >= lengthMin && strings.ContainsFunc(phrase, unicode.IsLetter) {
+					key := groupKey(phrase)
+					g.byPhrase[key] = cmp.Or(g.byPhrase[key], r)
+				}
 			}
 		}
 	}
+}
+
+// hanCharacter is a word by itself, because Chinese has no spaces.
+var hanCharacter = regexp.MustCompile(`\p{Han}`)
+
+// groupKey returns the same key for "Team Red", "teamred" and "Red", or for "Group 01" and "1".
+func groupKey(name string) string {
+	whole := strings.Join(words(name), "")
+	return cmp.Or(strings.TrimLeft(groupPrefix.ReplaceAllString(whole, "$4"), "0"), whole)
 }
 
 // describeGroupsResult returns the note for a student without a result, if one names their group. Whether groups hand in together is
 // a guess, so the teacher must decide. It returns "" if no result does.
 func (g *gradebook) describeGroupsResult(student int) string {
 	for _, name := range g.class.groupsOf[student] {
-		if r := g.byPhrase[strings.Join(words(name), "")]; r != nil {
+		if r := g.byPhrase[groupKey(name)]; r != nil {
 			return say.Fill("No result was found, but {source} names this student's group, “{group}”.", r.row.Source, quoted(name))
 		}
 	}

@@ -65,6 +65,8 @@ const groupWords = `team|group|gruppe|groupe|grupo|gruppo|groep|grupp|grupa|grup
 var (
 	// groupHeading matches "Project team" and "Group no.", but not "Team remarks". Both patterns are for the result of words.
 	groupHeading = regexp.MustCompile(`(` + groupWords + `)s? ?(name|number|nummer|no|nr|id|名|名称|号|别|別)?$`)
+	// groupPrefix matches the beginning of "teamred" and "groupno3": it is for words that are run together.
+	groupPrefix  = regexp.MustCompilePOSIX(`^(` + groupWords + `)((number|nummer|no|nr)([0-9]))?`)
 	groupName    = regexp.MustCompile(`^(` + groupWords + `)[ \d]`)
 	sectionTitle = regexp.MustCompile(`^(section|` + groupWords + `) (\pL|\d+)$`)
 )

@@ -16,7 +16,7 @@ type roster struct {
 	byName   index // by nameKeys
 	byWord   index
 	groups   map[string]clue     // by the words of their names, run together
-	groupsOf map[int][]string    // the names of each student's groups, also of those that are too large for a team
+	groupsOf map[int][]string    // each student's groups as the class list spells them, also of those that are too large for a team
 	scanned  map[string][]clue   // caches scanAll
 	spelt    map[string]spelling // caches withSpelling
 	closest  map[string]likeness // caches likenessOf
@@ -163,7 +163,7 @@ func (r *roster) addGroups(column int) {
 		}
 		key := strings.Join(words(name), "")
 		for _, student := range members[row.cell(column)] {
-			r.groupsOf[student] = append(r.groupsOf[student], name)
+			r.groupsOf[student] = append(r.groupsOf[student], row.cell(column))
 		}
 		if largest <= teamSizeMax && r.groups[key].students == nil {
 			r.groups[key] = clue{kind: kindGroup, text: name, students: members[row.cell(column)], column: column}
