@@ -25,7 +25,9 @@ func parseRequest(text string) (string, error) {
 	}
 	request := session + command.String()
 	isValid := ok && view.CheckRequest(request) == nil
-	suggestion := say.Verbatim(request)
+	unquoted := command
+	unquoted.Value = strings.Trim(command.Value, `"`) // The suggestion adds the quotes that it needs.
+	suggestion := say.Verbatim(session + unquoted.String())
 	switch {
 	case ok && session != "" && view.CheckRequest(session+"get x") != nil:
 		return "", say.Error("A session needs a short name in plain English letters and a number from 1, as in @anna/1 x=5.")
@@ -42,7 +44,7 @@ func parseRequest(text string) (string, error) {
 const (
 	commas     = ",;，；、"
 	separators = commas + " \t\u3000"
-	operators  = "-*/%!<>&|^~?."
+	operators  = "-*/%!<>&|^~?.－＊＋／"
 )
 
 // namesSeveralKeys reports whether a short form could mean more than one write, as x=1, y=2 and x,y=1,2 do.
@@ -51,7 +53,8 @@ func namesSeveralKeys(c fsm.Command) bool {
 		at := strings.IndexAny(c.Value, those)
 		return at >= 0 && strings.ContainsAny(c.Value[at:], these)
 	}
-	return strings.ContainsAny(c.Key, separators) || follows("=＝", separators) || follows("+→", commas)
+	hasSecondWrite := follows("=＝", separators) || follows("+→", commas) || follows(" ", ";；")
+	return strings.ContainsAny(c.Key, separators) || hasSecondWrite
 }
 
 // cutSession splits "@anna/1 x=1" into "@anna/1 " and the rest. The session is "" if there is none.
@@ -77,7 +80,7 @@ func parseKey(text string) (string, error) {
 
 // parseShortForm reads x=5, x+abc, x:5→6 and del x. It is the inverse of view.RequestLabel for keys without spaces or operators.
 func parseShortForm(text string) (fsm.Command, bool) {
-	if !strings.Contains(text, "=") {
+	if before, _, _ := strings.Cut(text, "="); strings.Contains(before, "＝") {
 		text = strings.Replace(text, "＝", "=", 1) // as a Chinese or Japanese keyboard types it
 	}
 	at := strings.IndexAny(text, "=+:")

@@ -27,7 +27,9 @@ func TestAnAmbiguousShortFormIsRefusedWithACommandThatWorks(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]string{
 		"x=1, y=2": `set x "1, y=2"`, "x=1 y = 2": `set x "1 y = 2"`, "x＝1，y＝2": "set x 1，y＝2", "x=1;y=2": "set x 1;y=2", "x,y=1,2": "set x,y 1,2",
-		"@anna/1 x=1 y=2": `@anna/1 set x "1 y=2"`, "x+a, y+b": `append x "a, y+b"`, "x-=1": "set x- 1", "x*=2": "set x* 2", "x<=2": "set x< 2",
+		"@anna/1 x=1 y=2": `@anna/1 set x "1 y=2"`, "x+a, y+b": `append x "a, y+b"`, "x-=1": "set x- 1",
+		"x＝1，y=2": "set x 1，y=2", `x="1, y=2"`: `set x "1, y=2"`, "x=1; del y": `set x "1; del y"`, "x－=1": "set x－ 1",
+		"x*=2": "set x* 2", "x<=2": "set x< 2",
 	} {
 		_, err := parseRequest(typed)
 		require.ErrorContains(t, err, "or type: "+want, typed)

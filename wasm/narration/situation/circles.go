@@ -146,7 +146,10 @@ func stalled(f *facts) *Situation {
 	}
 	attempts := say.Fill("{nodes} asked for votes {count} times.", english.List(candidates), len(elections))
 	if spell.HasRequests {
-		attempts = say.Text("The clients keep trying.")
+		attempts = ""
+		if slices.ContainsFunc(f.Frame.Clients, isBusy) {
+			attempts = say.Text("The clients keep trying.")
+		}
 	}
 	s.Headline = say.Fill("Nothing was committed for {seconds} s", f.secondsSince(since))
 	s.Sentence = say.Sentences(attempts, s.Sentence)

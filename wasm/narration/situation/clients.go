@@ -20,10 +20,11 @@ type clientTally struct {
 	timeout           span    // of the clients that gave up
 }
 
+func isBusy(c view.Client) bool { return !c.Done }
+
 // tallyClients returns the zero value while a client is busy, or once the reader has sent a request after them. If none has
 // given up, any later action of the reader has that effect.
 func (f *facts) tallyClients() (t clientTally) {
-	isBusy := func(c view.Client) bool { return !c.Done }
 	if len(f.Frame.Clients) == 0 || slices.ContainsFunc(f.Frame.Clients, isBusy) {
 		return t
 	}

@@ -153,3 +153,12 @@ func TestASuggestedNodeGetsTheMembersTimeouts(t *testing.T) {
 	pagetest.Click(t, m, action.Suggestion, "0")
 	require.Equal(t, 900, m.Session.History().Cluster().Nodes()[1].Options().ElectionTick)
 }
+
+func TestClientsThatHaveFinishedDoNotKeepTrying(t *testing.T) {
+	t.Parallel()
+	m := ledBy1(t, 3, 1, "")
+	doAll(t, m, "crash 2; crash 3; add-clients 2 operations=3; run for 60s")
+	now := rest(t, m)
+	require.Contains(t, now.Sentence, "gave up on 6 of 6")
+	require.NotContains(t, now.Sentence, "keep trying")
+}
