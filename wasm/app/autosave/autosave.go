@@ -32,7 +32,7 @@ type Model struct {
 
 	saved      State  // the state that was last written
 	savedKind  kind   // what the run held then
-	savedView  string // its view then; this is no part of State, because choosing a view doesn't touch the run
+	savedView  string // its view then; this is not part of State, because choosing a view doesn't touch the run
 	unattended State  // the latest state that the run reached without user input
 	untouched  bool
 	isExample  bool // moving through the run doesn't touch it; only a new event does

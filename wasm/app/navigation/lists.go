@@ -18,7 +18,7 @@ import (
 // waitingLink is a link whose list is on its way, or has failed to load.
 type waitingLink struct {
 	fragment string
-	previous string    // the ID of the run that was open before; "" if there is none to offer
+	previous string    // the ID of the run that was open before; "" if it holds no work
 	retry    *Location // the saved run that Back, Forward or a button was returning to; nil for a plain link
 	failedAt *Location // where the user was when the list failed; the address keeps the link for as long as they stay there
 }

@@ -42,7 +42,7 @@ func (v Visit) NeedsChallenges() bool {
 	return attempt != nil && attempt.Name != ""
 }
 
-// resumedRun returns the run that this tab had, or the zero value if there is none or a link replaces it.
+// resumedRun returns the saved run that the page will resume. It returns the zero value if the tab had no run, or a link replaces it.
 func (v Visit) resumedRun() autosave.Record {
 	record, err := v.lastRun().Read()
 	isReplaced := v.Fragment != "" && course.ParseView(v.Fragment) == "" && !opensDialog(v.Fragment)
