@@ -1,40 +1,66 @@
 // Package memstore is one node's disk: a raft.Storage that lives in memory.
 //
-// [New] makes a [Store], which you pass to raft as Config.Storage. Save each Ready with
-// [Store.ApplySnapshot], [Store.Append] and [Store.SetHardState].
+// A [Store] holds what a Raft node must still have after a restart (Raft paper, figure 2): its HardState, its log and
+// its newest snapshot, which replaces the purged beginning of the log. Pass it to raft as Config.Storage. The package's
+// example runs the two functions below, and docs/driver.md walks through a complete driver.
 //
-// A Store holds what a Raft node must still have after a restart (Raft paper,
-// figure 2, persistent state): its HardState, its log and its newest snapshot,
-// which replaces the purged beginning of the log. It has the methods of
-// raft.MemoryStorage with the same signatures and results, so it can take that
-// type's place. Because users of Glassraft break things on purpose, it promises
-// more:
+// # Saving a Ready
 //
-//   - A caller's mistake returns an error, never panics, and changes nothing.
-//     The error contains the numbers and wraps a sentinel of this package or of
-//     raft.
-//   - The store copies the slices and messages that it takes and returns, with
-//     two exceptions. An entry is immutable once appended, so pointers to entries
-//     are passed in and out. And SharedEntries returns a part of the log itself.
+// Save each Ready before you send its messages, apply its snapshot and committed entries, and call Advance:
+//
+//	func save(disk *memstore.Store, rd raft.Ready) error {
+//		if !raft.IsEmptySnap(rd.Snapshot) {
+//			if err := disk.ApplySnapshot(rd.Snapshot); err != nil {
+//				return err
+//			}
+//		}
+//		if err := disk.Append(rd.Entries); err != nil {
+//			return err
+//		}
+//		if raft.IsEmptyHardState(rd.HardState) {
+//			return nil
+//		}
+//		return disk.SetHardState(rd.HardState)
+//	}
+//
+// Keep both checks, because a Ready leaves these fields empty when they haven't changed. Saving an empty HardState
+// silently erases the term and the vote. Saving an empty snapshot fails if the store has a snapshot, and silently
+// erases the log and the membership if it doesn't.
+//
+// # Bootstrapping a cluster
+//
+// Give every initial member the same snapshot at index 1, with the voters and your state machine's initial state:
+//
+//	func bootstrap(voters []uint64, state []byte) (*memstore.Store, error) {
+//		disk, one := memstore.New(nil), uint64(1)
+//		metadata := &raftpb.SnapshotMetadata{Index: &one, Term: &one, ConfState: &raftpb.ConfState{Voters: voters}}
+//		if err := disk.ApplySnapshot(&raftpb.Snapshot{Metadata: metadata, Data: state}); err != nil {
+//			return nil, err
+//		}
+//		return disk, disk.SetHardState(&raftpb.HardState{Term: &one, Commit: &one})
+//	}
+//
+// A node that joins later starts with New(nil), and learns the membership from the leader's snapshot. It ignores a
+// snapshot that doesn't list it. So whenever a node applies a membership change, call [Store.CreateSnapshot] with the
+// entry's index, the result of ApplyConfChange and the state machine's current state.
+//
+// Passing the voters to [New] instead is safe only if no node will ever join, because no log entry records them. A new
+// node would replay the log, conclude that it is the only voter, and could become a second leader.
+//
+// # Differences from raft.MemoryStorage
+//
+// Store has the methods of raft.MemoryStorage with the same signatures and results, so it can take that type's place.
+// Its other methods describe the disk, copy it, and drop either end of its log, for tests of damaged disks. Also:
+//
+//   - An index out of range, a gap in the log or a malformed entry returns an error instead of a panic, and changes
+//     nothing. The error is, or wraps, a sentinel of this package or of raft.
+//   - The store copies the slices and messages that it takes and returns, with two exceptions. Entries are passed as
+//     pointers, so they must not change once appended. And SharedEntries returns a part of the log itself.
 //   - Every method is safe for concurrent use.
 //
-// Store also has methods that raft.MemoryStorage lacks. They describe the disk, copy it,
-// and drop either end of its log, which tests of damaged disks need.
+// Other mistakes go unnoticed: the store doesn't check Raft's rules, such as whether a snapshot was committed. Nor is
+// it a database. Nothing is written to a file, and a write counts as durable as soon as the method returns. To lose a
+// write in a crash, package core never makes the call.
 //
-// The package is not a database: nothing is written to a file, and a write is
-// durable as soon as the method returns. To lose a write in a crash, package
-// core never makes the call. Nor does the store check Raft's rules, such as
-// whether a snapshot was committed; like with raft.MemoryStorage, that is up to
-// the caller.
-//
-// Read types.go for the types, then store.go for the state, log.go for the
-// entries, purge.go and snapshot.go.
-//
-//	disk := memstore.New(&raftpb.ConfState{Voters: []uint64{1, 2, 3}})
-//	node, err := raft.NewRawNode(&raft.Config{
-//		ID: 1, Storage: disk, ElectionTick: 10, HeartbeatTick: 1, MaxInflightMsgs: 256, MaxSizePerMsg: 1 << 20,
-//	})
-//	err = node.Campaign()
-//	ready := node.Ready()
-//	err = disk.Append(ready.Entries)
+// Read types.go for the types, then store.go for the state, log.go for the entries, purge.go and snapshot.go.
 package memstore

@@ -2,43 +2,122 @@ package memstore_test
 
 import (
 	"fmt"
+	"io"
+	"log"
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 
 	"glassraft/memstore"
 )
 
-// A cluster of one node elects itself and writes the first entry of its term,
-// which is empty, to its disk.
+// Three nodes start a cluster, and a fourth joins it. They have no state machine, so their snapshots have no data.
 func Example() {
-	disk := memstore.New(&raftpb.ConfState{Voters: []uint64{1}})
+	c, voters := cluster{}, []uint64{1, 2, 3}
+	for _, id := range voters {
+		disk, err := bootstrap(voters, nil)
+		check(err)
+		c.start(id, disk)
+	}
+	check(c[1].Campaign())
+	c.settle()
+	fmt.Println("S2 voted for", c[2].disk.Vote().Node)
+
+	c.join(4, c[1])
+	fmt.Println("S4 knows the voters", c[4].Status().Config.Voters)
+	// Output:
+	// S2 voted for S1
+	// S4 knows the voters (1 2 3 4)
+}
+
+// bootstrap returns the disk of one of a cluster's initial members.
+func bootstrap(voters []uint64, state []byte) (*memstore.Store, error) {
+	disk, one := memstore.New(nil), uint64(1)
+	metadata := &raftpb.SnapshotMetadata{Index: &one, Term: &one, ConfState: &raftpb.ConfState{Voters: voters}}
+	if err := disk.ApplySnapshot(&raftpb.Snapshot{Metadata: metadata, Data: state}); err != nil {
+		return nil, err
+	}
+	return disk, disk.SetHardState(&raftpb.HardState{Term: &one, Commit: &one})
+}
+
+// save writes everything in a Ready that must survive a restart.
+func save(disk *memstore.Store, rd raft.Ready) error {
+	if !raft.IsEmptySnap(rd.Snapshot) {
+		if err := disk.ApplySnapshot(rd.Snapshot); err != nil {
+			return err
+		}
+	}
+	if err := disk.Append(rd.Entries); err != nil {
+		return err
+	}
+	if raft.IsEmptyHardState(rd.HardState) {
+		return nil
+	}
+	return disk.SetHardState(rd.HardState)
+}
+
+type member struct {
+	*raft.RawNode
+	disk *memstore.Store
+}
+
+// cluster holds nodes that can reach each other, by their IDs.
+type cluster map[uint64]member
+
+func (c cluster) start(id uint64, disk *memstore.Store) {
 	node, err := raft.NewRawNode(&raft.Config{
-		ID: 1, Storage: disk, ElectionTick: 10, HeartbeatTick: 1, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 16,
+		ID: id, Storage: disk, ElectionTick: 10, HeartbeatTick: 1, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256,
+		Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
 	})
+	check(err)
+	c[id] = member{node, disk}
+}
+
+// join starts a node with an empty disk, and has the leader add it as a voter.
+func (c cluster) join(id uint64, leader member) {
+	c.start(id, memstore.New(nil))
+	check(leader.ProposeConfChange(&raftpb.ConfChange{Type: raftpb.ConfChangeAddNode.Enum(), NodeId: &id}))
+	c.settle()
+}
+
+// settle handles Readys until no node has one.
+func (c cluster) settle() {
+	for busy := true; busy; {
+		busy = false
+		for _, m := range c {
+			if m.HasReady() {
+				c.handleReady(m)
+				busy = true
+			}
+		}
+	}
+}
+
+// handleReady saves, sends, applies and advances. On a network that loses messages, a driver also has to call
+// Tick and ReportSnapshot.
+func (c cluster) handleReady(m member) {
+	rd := m.Ready()
+	check(save(m.disk, rd))
+	for _, message := range rd.Messages {
+		if to, reachable := c[message.GetTo()]; reachable {
+			check(to.Step(proto.CloneOf(message)))
+		}
+	}
+	for _, entry := range rd.CommittedEntries {
+		if entry.GetType() == raftpb.EntryConfChange {
+			var change raftpb.ConfChange
+			check(proto.Unmarshal(entry.GetData(), &change))
+			// A new node accepts only a snapshot that lists it.
+			_, err := m.disk.CreateSnapshot(entry.GetIndex(), m.ApplyConfChange(&change), nil)
+			check(err)
+		}
+	}
+	m.Advance(rd)
+}
+
+func check(err error) {
 	if err != nil {
 		panic(err)
 	}
-	if err := node.Campaign(); err != nil {
-		panic(err)
-	}
-	for node.HasReady() {
-		ready := node.Ready()
-		if err := disk.Append(ready.Entries); err != nil {
-			panic(err)
-		}
-		if ready.HardState != nil {
-			if err := disk.SetHardState(ready.HardState); err != nil {
-				panic(err)
-			}
-		}
-		node.Advance(ready)
-	}
-	_, last := disk.LogState()
-	vote := disk.Vote()
-	fmt.Printf("last entry %v, voted for %v in term %d\n", last, vote.Node, vote.Term)
-	fmt.Println(disk.Compact(5))
-	// Output:
-	// last entry 1/1, voted for S1 in term 1
-	// memstore: compact 5: index is beyond the last entry: last index is 1
 }

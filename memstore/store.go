@@ -76,8 +76,10 @@ var _ raft.Storage = (*Store)(nil)
 
 // New returns the disk of a node that has never run: no HardState, no snapshot,
 // and an empty log that starts at index 1. The node starts with the
-// configuration confState. If confState is nil, the configuration is empty, and
-// the node waits for a snapshot from a cluster.
+// configuration confState, which is nil for a node that joins a cluster.
+//
+// No log entry records confState, so pass the voters only if no node will ever join.
+// Otherwise, bootstrap the cluster from a snapshot, as the package's documentation shows.
 func New(confState *raftpb.ConfState) *Store {
 	snapshot := &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{ConfState: proto.CloneOf(confState)}}
 	return &Store{snapshot: raftpb.EnsureSnapshot(snapshot), lineage: new(Lineage)}
@@ -119,8 +121,8 @@ func (s *Store) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
 	return &raftpb.HardState{Term: &h.term, Vote: &h.vote, Commit: &h.commit}, confState, nil
 }
 
-// SetHardState saves the term, vote and commit index; nil deletes them. The
-// error is always nil. It is a method of raft.MemoryStorage.
+// SetHardState saves the term, vote and commit index; an empty or nil HardState erases them, so
+// check a Ready with raft.IsEmptyHardState first. The error is always nil. It is a method of raft.MemoryStorage.
 func (s *Store) SetHardState(h *raftpb.HardState) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
