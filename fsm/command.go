@@ -55,8 +55,10 @@ type Command struct {
 
 // ParseCommand parses the text of a command. Its errors name the column (in characters, from 1), the offending word
 // and what is legal there.
-func ParseCommand(line string) (Command, error) {
-	if err := checkPrintable(line); err != nil {
+func ParseCommand(line string) (Command, error) { return parseCommand(line, printable) }
+
+func parseCommand(line string, chars charset) (Command, error) {
+	if err := chars.checkPrintable(line); err != nil {
 		return Command{}, err
 	}
 	words := scanner{line: line}
@@ -118,22 +120,22 @@ func (rule *syntax) parseOperand(words *scanner, operand *string) error {
 // String returns the command as one line with single spaces. ParseCommand parses it back, provided that the Verb is
 // known and only the fields that it uses are set.
 func (c Command) String() string {
-	return string(c.appendText(make([]byte, 0, len(c.Verb)+len(c.Key)+len(c.Old)+len(c.Value)+len("   "))))
+	return string(c.appendText(make([]byte, 0, len(c.Verb)+len(c.Key)+len(c.Old)+len(c.Value)+len("   ")), printable))
 }
 
 // appendText appends the text that String returns.
-func (c Command) appendText(b []byte) []byte {
+func (c Command) appendText(b []byte, chars charset) []byte {
 	rule, _ := syntaxOf(c.Verb)
-	b = appendWord(b, string(c.Verb))
+	b = chars.appendWord(b, string(c.Verb))
 	b = append(b, ' ')
-	b = appendWord(b, c.Key)
+	b = chars.appendWord(b, c.Key)
 	if rule.old {
 		b = append(b, ' ')
-		b = appendWord(b, c.Old)
+		b = chars.appendWord(b, c.Old)
 	}
 	if rule.value {
 		b = append(b, ' ')
-		b = appendWord(b, c.Value)
+		b = chars.appendWord(b, c.Value)
 	}
 	return b
 }

@@ -5,8 +5,8 @@
 // (Raft dissertation §6.3). Commands, responses and snapshots are readable text, because the screen shows all of them.
 //
 // The package knows nothing about raft: an index is a plain uint64, and nothing here proposes, replicates or waits.
-// The same requests produce the same snapshot, byte for byte, on every platform. So it uses no clock, randomness or
-// goroutines, and its output never depends on map order.
+// The same requests produce the same snapshot, byte for byte, on every platform and with every Go release. So it uses
+// no clock, randomness or goroutines, and its output never depends on map order.
 //
 // Read machine.go (the interface and the responses), command.go (the text of a command), request.go (a command with
 // its client), session.go (exactly-once) and kv.go (the machine).
@@ -18,6 +18,17 @@
 //	response, err = kv.Apply(9, []byte("@alice/1 set x 5"))  // the same ok; x is not written again
 //	response, err = kv.Apply(10, []byte("cas x 4 6"))        // differs: 5
 //	response, err = kv.Apply(10, []byte("set x 1"))          // ErrAlreadyApplied; nothing has changed
+//
+// # Unicode
+//
+// A character counts as printable if it does in Go 1.26, which has Unicode 15. A command must spell any newer
+// character as an escape, as in set mood "\U0001fae9". [Command.String] does that for you, but strconv.Quote and %q
+// may not. The traces of package core use Go's own quoting, so a trace can spell such a character differently, and
+// have a different hash, with another Go release.
+//
+// Glassraft 1.2 and earlier accepted newer characters unescaped when built with Go 1.27. [KV.Restore] and
+// [Sessions.UnmarshalText] still read what those builds saved, but [KV.Apply] rejects such log entries. So if you built
+// with Go 1.27, stop the writes, let every node apply its whole log, and snapshot every node before you upgrade.
 //
 // # JSON
 //

@@ -60,6 +60,7 @@ func FuzzRestore(f *testing.F) {
 	for _, lines := range []string{
 		"", head, head + "set x 5\n", head + "set \"\" \"a b\"\nset x 5\nsession a 1 ok\nsession b 2 differs: 5\n",
 		head + "session a 1 error: \"\\n\"\n", head + "set y 5\nset x 5\n", "glassraft kv version 2\n",
+		head + "set x \U0001fae9\nsession a 1 error: \U0001fae9\n", head + `set x "\U0001fae9"` + "\n",
 	} {
 		f.Add([]byte(lines), true)
 		f.Add([]byte(withChecksum(lines)), false)
@@ -75,6 +76,13 @@ func FuzzRestore(f *testing.F) {
 			require.ErrorIs(t, err, fsm.ErrBadSnapshot)
 			requireOneLine(t, err.Error())
 			require.Equal(t, before, snapshot(t, kv))
+			return
+		}
+		if fsm.IsWrittenWithGo127(string(data)) {
+			// Snapshot escapes the newer characters, so only the state can be the same.
+			again := fsm.NewKV()
+			require.NoError(t, again.Restore([]byte(snapshot(t, kv))))
+			require.Equal(t, kv, again)
 			return
 		}
 		require.Equal(t, string(data), snapshot(t, kv))

@@ -100,7 +100,7 @@ func (s *Sessions) AppendText(b []byte) ([]byte, error) {
 		if !session.Response.Status.isValid() {
 			return nil, fmt.Errorf("session %q: %v", session.Client, session.Response.Status)
 		}
-		b = append(session.appendText(b), '\n')
+		b = append(session.appendText(b, printable), '\n')
 	}
 	return b, nil
 }
@@ -121,7 +121,7 @@ func (s *Sessions) UnmarshalText(text []byte) error {
 		}
 		lines = strings.Split(body, "\n")
 	}
-	parsed, err := parseSessions(lines, 1)
+	parsed, err := parseSessions(lines, 1, charsetOfSnapshot(string(text)))
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrBadSnapshot, err)
 	}
@@ -132,19 +132,19 @@ func (s *Sessions) UnmarshalText(text []byte) error {
 // sessionPrefix starts the line of a session in a snapshot.
 const sessionPrefix = "session "
 
-func (s Session) appendText(b []byte) []byte {
-	return s.Response.appendText(fmt.Appendf(b, "%s%s %d ", sessionPrefix, s.Client, s.Sequence))
+func (s Session) appendText(b []byte, chars charset) []byte {
+	return s.Response.appendText(fmt.Appendf(b, "%s%s %d ", sessionPrefix, s.Client, s.Sequence), chars)
 }
 
 // parseSessions parses lines written by AppendText. Errors count lines from firstLine.
-func parseSessions(lines []string, firstLine int) (Sessions, error) {
+func parseSessions(lines []string, firstLine int, chars charset) (Sessions, error) {
 	if len(lines) > SessionsMax {
 		return Sessions{}, fmt.Errorf("line %d: %d sessions: legal are at most %d", firstLine, len(lines), SessionsMax)
 	}
 	sessions := Sessions{byClient: make(map[string]Session, len(lines))}
 	clientLast := ""
 	for i, line := range lines {
-		session, err := parseSession(line)
+		session, err := parseSession(line, chars)
 		if err != nil {
 			return Sessions{}, fmt.Errorf("line %d: %w", firstLine+i, err)
 		}
@@ -159,7 +159,7 @@ func parseSessions(lines []string, firstLine int) (Sessions, error) {
 }
 
 // parseSession parses one line, and rejects any spelling that appendText would not write.
-func parseSession(line string) (Session, error) {
+func parseSession(line string, chars charset) (Session, error) {
 	rest, found := strings.CutPrefix(line, sessionPrefix)
 	client, rest, _ := strings.Cut(rest, " ")
 	sequence, response, _ := strings.Cut(rest, " ")
@@ -174,10 +174,10 @@ func parseSession(line string) (Session, error) {
 	if session.Sequence, err = parseSequence(sequence); err != nil {
 		return Session{}, err
 	}
-	if session.Response, err = parseResponse(response); err != nil {
+	if session.Response, err = parseResponse(response, chars); err != nil {
 		return Session{}, err
 	}
-	if want := string(session.appendText(nil)); line != want {
+	if want := string(session.appendText(nil, chars)); line != want {
 		return Session{}, fmt.Errorf("%s is not written as %s", excerpt(line), excerpt(want))
 	}
 	return session, nil

@@ -15,9 +15,9 @@ const quoteChars = "\"'`"
 const excerptRunesMax = 32
 
 // appendWord appends a word for scanner.next to read back, quoted only if necessary.
-func appendWord(b []byte, word string) []byte {
-	if word == "" || strings.ContainsAny(word, " "+quoteChars) || indexUnprintable(word) >= 0 {
-		return strconv.AppendQuote(b, word)
+func (chars charset) appendWord(b []byte, word string) []byte {
+	if word == "" || strings.ContainsAny(word, " "+quoteChars) || chars.indexUnprintable(word) >= 0 {
+		return chars.appendQuoted(b, word)
 	}
 	return append(b, word...)
 }
@@ -82,32 +82,15 @@ func (s *scanner) scanQuoted() (string, error) {
 	return strconv.Unquote(prefix)
 }
 
-// indexUnprintable returns the offset of the first unprintable character, or -1. Line breaks, any space other than
-// the ASCII one, and invalid UTF-8 are unprintable.
-func indexUnprintable(text string) int {
-	for at := 0; at < len(text); {
-		if ' ' <= text[at] && text[at] <= '~' {
-			at++
-			continue
-		}
-		r, sizeBytes := utf8.DecodeRuneInString(text[at:])
-		if (r == utf8.RuneError && sizeBytes == 1) || !strconv.IsPrint(r) {
-			return at
-		}
-		at += sizeBytes
-	}
-	return -1
-}
-
 // checkPrintable returns an error that names the line's first unprintable character.
-func checkPrintable(line string) error {
-	at := indexUnprintable(line)
+func (chars charset) checkPrintable(line string) error {
+	at := chars.indexUnprintable(line)
 	if at < 0 {
 		return nil
 	}
 	_, sizeBytes := utf8.DecodeRuneInString(line[at:])
-	return fmt.Errorf("column %d: unprintable character %q: legal is printable text, all else inside a Go-quoted word",
-		columnAt(line, at), line[at:at+sizeBytes])
+	return fmt.Errorf("column %d: unprintable character %s: legal is printable text, all else inside a Go-quoted word",
+		columnAt(line, at), excerpt(line[at:at+sizeBytes]))
 }
 
 // columnAt converts an offset into a column: in characters, from 1.
@@ -120,9 +103,9 @@ func excerpt(text string) string {
 	runes := 0
 	for at := range text {
 		if runes == excerptRunesMax {
-			return strconv.Quote(text[:at]) + "..."
+			return string(printable.appendQuoted(nil, text[:at])) + "..."
 		}
 		runes++
 	}
-	return strconv.Quote(text)
+	return string(printable.appendQuoted(nil, text))
 }
