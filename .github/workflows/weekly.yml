@@ -1,5 +1,5 @@
 # Runs the tests that take too long for every change: all tests in Firefox and WebKit, reveal.js, Lighthouse, real etcd,
-# the long suite, and new random input.
+# the long suite, new random input, and the newest release of Go.
 name: Weekly
 
 on:
@@ -44,3 +44,16 @@ jobs:
         with:
           node-version: 24
       - run: make ${{ matrix.targets }}
+
+  newest-go:
+    name: make test install with the newest Go
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version: stable
+      - run: make test install

@@ -105,6 +105,9 @@ func TestDamageIsRefused(t *testing.T) {
 
 func TestSavesThatAreNot(t *testing.T) {
 	t.Parallel()
+	// The limit on work grows with the size of the file, which depends on Go's compressor.
+	costly := packed("config seed=1\nadd-nodes 1\n" + strings.Repeat("tick 1 count=1000000\n", 300))
+	workMax := 10_000_000 + 1000*len(costly)
 	for _, row := range []struct{ name, saved, want string }{
 		{"nothing", "", `damaged history: it does not begin with "glassraft history"`},
 		{"something else", "PNG\n...", `damaged history: it does not begin with "glassraft history"`},
@@ -119,7 +122,7 @@ func TestSavesThatAreNot(t *testing.T) {
 		{"a bad place", packed("config seed=1\nat x\n"), `damaged history: line 2: place "x" (legal: a whole number)`},
 		{"two places", packed("config seed=1\nadd-nodes 1\nat 0\nat 1\n"), "damaged history: line 4: place 1 after another place (legal: an event)"},
 		{"nothing but lines", packed("config seed=1\n" + strings.Repeat("\n", 1_000_000)), `damaged history: line 2: unknown verb ""`},
-		{"too much work", packed("config seed=1\nadd-nodes 1\n" + strings.Repeat("tick 1 count=1000000\n", 300)), "damaged history: line 14: limit reached: it takes more than 10163000 events and ticks to do it again"},
+		{"too much work", costly, fmt.Sprintf("damaged history: line 14: limit reached: it takes more than %d events and ticks to do it again", workMax)},
 		{"a place that does not exist", packed("config seed=1\nat 3\n"), "damaged history: line 2: no such event: 3 (legal: 0 to 0)"},
 		{"the same event twice", packed("config seed=1\nadd-nodes 1\nat 0\nadd-nodes 1\n"), `damaged history: line 4: "add-nodes 1" was done here before`},
 	} {

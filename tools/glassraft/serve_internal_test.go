@@ -69,6 +69,8 @@ func withEachSlowClient(t *testing.T, test func(t *testing.T, limit time.Duratio
 					interrupt()
 					require.NoError(t, <-ended)
 				})
+				// From Go 1.27 on, a goroutine of net/http lingers for 500 ms after it closes a connection. The bubble must outlast it.
+				time.Sleep(time.Second)
 			})
 		})
 	}

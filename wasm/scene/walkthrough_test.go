@@ -3,6 +3,7 @@ package scene_test
 import (
 	"encoding/json"
 	"fmt"
+	"hash/crc32"
 	"maps"
 	"path/filepath"
 	"regexp"
@@ -13,8 +14,10 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/internal/pagetest"
@@ -57,13 +60,30 @@ func TestWalkthroughs(t *testing.T) {
 			after := elementsIn(fresh, watched)
 			changes := describeChanges(before, after)
 			before = after
-			return compressed.ReplaceAllString(changes, "$1…")
+			return compressedLink.ReplaceAllStringFunc(changes, func(fragment string) string { return describeLink(t, fragment) })
 		})
 	})
 }
 
-// compressed matches the data in a link, which depends on the version of Go's compressor.
-var compressed = regexp.MustCompile(`(#[a-z]+1\.)[\w-]+`)
+// compressedLink matches the fragment of a link to a run or a lesson, whose bytes depend on Go's compressor.
+var compressedLink = regexp.MustCompile(`#(run2|lesson1\.\d+)\.\d+\.[\w-]+`)
+
+// describeLink returns a summary of what a fragment decodes to, which is the same with every Go release.
+func describeLink(t *testing.T, fragment string) string {
+	fragment = strings.TrimPrefix(fragment, "#")
+	if link.IsLesson(fragment) {
+		text, step, err := link.UnwrapLesson(fragment)
+		require.NoError(t, err)
+		return fmt.Sprintf("#lesson1.%d.(text crc32=%08x bytes=%d)", step, crc32.ChecksumIEEE([]byte(text)), len(text))
+	}
+	saved, err := link.Unwrap(fragment)
+	require.NoError(t, err)
+	h, err := script.LoadShort(saved, nil)
+	require.NoError(t, err)
+	// The first line of a saved run has the checksum and the length of its uncompressed text.
+	header, _, _ := strings.Cut(string(script.Save(h)), "\n")
+	return "#run2.(" + header + ")"
+}
 
 var browserMessages = map[string]func(string) (app.Msg, error){
 	"DrawLine": decode[app.DrawLine], "EditorInput": decode[app.EditorInput],
