@@ -6,7 +6,8 @@
 //
 // # Saving a Ready
 //
-// Save each Ready before you send its messages, apply its snapshot and committed entries, and call Advance:
+// Save each Ready first. Only then send its messages, pass its snapshot and committed entries to your state machine,
+// and call Advance.
 //
 //	func save(disk *memstore.Store, rd raft.Ready) error {
 //		if !raft.IsEmptySnap(rd.Snapshot) {
@@ -32,7 +33,8 @@
 // Give every initial member the same snapshot at index 1, with the voters and your state machine's initial state:
 //
 //	func bootstrap(voters []uint64, state []byte) (*memstore.Store, error) {
-//		disk, one := memstore.New(nil), uint64(1)
+//		disk := memstore.New(nil)
+//		one := uint64(1)
 //		metadata := &raftpb.SnapshotMetadata{Index: &one, Term: &one, ConfState: &raftpb.ConfState{Voters: voters}}
 //		if err := disk.ApplySnapshot(&raftpb.Snapshot{Metadata: metadata, Data: state}); err != nil {
 //			return nil, err
@@ -45,7 +47,12 @@
 // entry's index, the result of ApplyConfChange and the state machine's current state.
 //
 // Passing the voters to [New] instead is safe only if no node will ever join, because no log entry records them. A new
-// node would replay the log, conclude that it is the only voter, and could become a second leader.
+// node would replay the log and conclude that it is the only voter, so it could become a second leader.
+//
+// # Starting and restarting a node
+//
+// Restore your state machine from [Store.Snapshot], unless that snapshot is empty, and set Config.Applied to
+// [Store.SnapshotIndex]. Otherwise raft delivers entries that the snapshot already covers, including membership changes.
 //
 // # Differences from raft.MemoryStorage
 //
@@ -58,7 +65,7 @@
 //     pointers, so they must not change once appended. And SharedEntries returns a part of the log itself.
 //   - Every method is safe for concurrent use.
 //
-// Other mistakes go unnoticed: the store doesn't check Raft's rules, such as whether a snapshot was committed. Nor is
+// The store doesn't catch violations of Raft's rules, such as a snapshot of entries that aren't committed. Nor is
 // it a database. Nothing is written to a file, and a write counts as durable as soon as the method returns. To lose a
 // write in a crash, package core never makes the call.
 //

@@ -14,7 +14,7 @@ import (
 )
 
 // go doc doesn't print examples, so the package's comment repeats their code.
-func TestDocumentedCodeIsTheExamples(t *testing.T) {
+func TestDocCodeMatchesExample(t *testing.T) {
 	t.Parallel()
 	doc, err := os.ReadFile("doc.go")
 	require.NoError(t, err)

@@ -26,14 +26,20 @@ func Example() {
 
 	c.join(4, c[1])
 	fmt.Println("S4 knows the voters", c[4].Status().Config.Voters)
+
+	c.start(2, c[2].disk)
+	c.settle()
+	fmt.Println("S2 restarts with the voters", c[2].Status().Config.Voters)
 	// Output:
 	// S2 voted for S1
 	// S4 knows the voters (1 2 3 4)
+	// S2 restarts with the voters (1 2 3 4)
 }
 
 // bootstrap returns the disk of one of a cluster's initial members.
 func bootstrap(voters []uint64, state []byte) (*memstore.Store, error) {
-	disk, one := memstore.New(nil), uint64(1)
+	disk := memstore.New(nil)
+	one := uint64(1)
 	metadata := &raftpb.SnapshotMetadata{Index: &one, Term: &one, ConfState: &raftpb.ConfState{Voters: voters}}
 	if err := disk.ApplySnapshot(&raftpb.Snapshot{Metadata: metadata, Data: state}); err != nil {
 		return nil, err
@@ -65,9 +71,11 @@ type member struct {
 // cluster holds nodes that can reach each other, by their IDs.
 type cluster map[uint64]member
 
+// start starts or restarts a node. With a state machine, first restore it from disk.Snapshot(), unless that is empty.
 func (c cluster) start(id uint64, disk *memstore.Store) {
 	node, err := raft.NewRawNode(&raft.Config{
-		ID: id, Storage: disk, ElectionTick: 10, HeartbeatTick: 1, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256,
+		ID: id, Storage: disk, Applied: uint64(disk.SnapshotIndex()),
+		ElectionTick: 10, HeartbeatTick: 1, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256,
 		Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
 	})
 	check(err)
@@ -94,8 +102,7 @@ func (c cluster) settle() {
 	}
 }
 
-// handleReady saves, sends, applies and advances. On a network that loses messages, a driver also has to call
-// Tick and ReportSnapshot.
+// handleReady saves, sends, applies and advances. A real driver also has to call Tick and ReportSnapshot.
 func (c cluster) handleReady(m member) {
 	rd := m.Ready()
 	check(save(m.disk, rd))
@@ -104,12 +111,14 @@ func (c cluster) handleReady(m member) {
 			check(to.Step(proto.CloneOf(message)))
 		}
 	}
+	// With a state machine, restore it from rd.Snapshot here, unless that is empty, and apply the normal entries below.
 	for _, entry := range rd.CommittedEntries {
 		if entry.GetType() == raftpb.EntryConfChange {
 			var change raftpb.ConfChange
 			check(proto.Unmarshal(entry.GetData(), &change))
+			members := m.ApplyConfChange(&change)
 			// A new node accepts only a snapshot that lists it.
-			_, err := m.disk.CreateSnapshot(entry.GetIndex(), m.ApplyConfChange(&change), nil)
+			_, err := m.disk.CreateSnapshot(entry.GetIndex(), members, nil)
 			check(err)
 		}
 	}

@@ -77,7 +77,8 @@ func (s *Store) CreateSnapshot(index uint64, confState *raftpb.ConfState, data [
 // It returns raft.ErrSnapOutOfDate, and changes nothing, if the snapshot is not
 // newer than the current one. If there is none yet, it accepts any snapshot,
 // even one without an index: a snapshot that contains only a configuration can
-// start a cluster that no node will join. So check a Ready with raft.IsEmptySnap first.
+// start a cluster that no node will join. An empty snapshot would erase the log and the
+// membership, so check a Ready with raft.IsEmptySnap first.
 func (s *Store) ApplySnapshot(snapshot *raftpb.Snapshot) error {
 	// Clone first: EnsureSnapshot fills in missing fields.
 	snapshot = raftpb.EnsureSnapshot(proto.CloneOf(snapshot))
