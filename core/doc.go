@@ -13,7 +13,8 @@
 // [Cluster.Do] applies an [Event] and returns its [Effects], and each [Node] shows its state.
 //
 // A run is a Config and a list of events, and only Cluster.Do changes a cluster. The same
-// run produces the same trace, byte for byte, on every platform.
+// run produces the same trace, byte for byte, on every platform. Go releases differ only in
+// whether a trace escapes characters that were added after Unicode 15.
 //
 // The package uses no wall clock, files, goroutines or screen. It returns effects as
 // values: core/view describes them in words, core/schedule chooses the next event, and

@@ -9,21 +9,22 @@ import (
 
 // charset is a set of printable characters, which a text may contain without an escape.
 //
-// This package can't use strconv.IsPrint, strconv.Quote or %q for a client's text, because they follow the Unicode
+// This package can't use strconv.IsPrint, strconv.Quote or %q for arbitrary text, because they follow the Unicode
 // version of the Go release. Replicas that were built with different releases would then disagree.
 type charset []*unicode.RangeTable
 
 var (
 	// printable is the charset of all requests, responses and new snapshots. It is Go 1.26's, and must never change.
 	printable = charset{printableInGo126}
-	// printableInGo127 is only for reading the snapshots that releases up to 1.2 wrote when built with Go 1.27.
-	printableInGo127 = charset{printableInGo126, addedInGo127}
+	// legacyPrintable is only for reading the snapshots that releases up to 1.2 wrote when built with Go 1.27.
+	legacyPrintable = charset{printableInGo126, addedInGo127}
 )
 
-// charsetOfSnapshot returns the charset with which a snapshot, or the text of its sessions, was written.
+// charsetOfSnapshot returns the charset with which a snapshot, or the text of its sessions, was written. Only builds
+// with Go 1.27 left the added characters unescaped.
 func charsetOfSnapshot(text string) charset {
 	if strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(addedInGo127, r) }) {
-		return printableInGo127
+		return legacyPrintable
 	}
 	return printable
 }

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"go/format"
+	"hash/crc32"
 	"os"
 	"strconv"
 	"strings"
@@ -17,12 +18,12 @@ import (
 // The flag is not called -rewrite, because make golden must leave the tables alone.
 var generate = flag.Bool("generate", false, "write the table of printable characters for this Go release")
 
-// IsWrittenWithGo127 reports whether a snapshot has a character that only a build with Go 1.27 left unescaped.
-func IsWrittenWithGo127(snapshot string) bool {
+// HasUnescapedNewCharacter reports whether a snapshot has a character that only a build with Go 1.27 left unescaped.
+func HasUnescapedNewCharacter(snapshot string) bool {
 	return strings.ContainsFunc(snapshot, func(r rune) bool { return unicode.Is(addedInGo127, r) })
 }
 
-// generatedTable describes the last table of a charset.
+// generatedTable describes a generated file. Its table completes chars, whose earlier tables come from other files.
 type generatedTable struct {
 	chars               charset
 	file, name, comment string
@@ -30,13 +31,13 @@ type generatedTable struct {
 
 var tablesByUnicodeVersion = map[string]generatedTable{
 	"15.0.0": {printable, "charset_go126.go", "printableInGo126", "the characters that are printable in Go 1.26 (Unicode 15)"},
-	"17.0.0": {printableInGo127, "charset_go127.go", "addedInGo127", "the characters that became printable in Go 1.27 (Unicode 17)"},
+	"17.0.0": {legacyPrintable, "charset_go127.go", "addedInGo127", "the characters that became printable in Go 1.27 (Unicode 17)"},
 }
 
 func TestCharsetMatchesGo(t *testing.T) {
 	table, found := tablesByUnicodeVersion[unicode.Version]
 	if !found {
-		t.Skipf("no table is for Unicode %s", unicode.Version)
+		t.Skipf("no table for Unicode %s", unicode.Version)
 	}
 	if *generate {
 		table.write(t)
@@ -50,6 +51,12 @@ func TestCharsetMatchesGo(t *testing.T) {
 			t.Fatalf("%U is quoted as %s, want %s", r, got, want)
 		}
 	}
+}
+
+// This holds the tables fixed with any Go release.
+func TestCharsetsAreUnchanged(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, "49c7d84d", fmt.Sprintf("%08x", crc32.ChecksumIEEE(fmt.Append(nil, *printableInGo126, *addedInGo127))))
 }
 
 func FuzzAppendQuoted(f *testing.F) {

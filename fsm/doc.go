@@ -22,13 +22,13 @@
 // # Unicode
 //
 // A character counts as printable if it does in Go 1.26, which has Unicode 15. A command must spell any newer
-// character as an escape, as in set mood "\U0001fae9". [Command.String] does that for you, but strconv.Quote and %q
-// may not. The traces of package core use Go's own quoting, so a trace can spell such a character differently, and
-// have a different hash, with another Go release.
+// character as an escape, as in set mood "\U0001fae9". [Command.String] does that for you, but from Go 1.27 on,
+// strconv.Quote and %q don't.
 //
 // Glassraft 1.2 and earlier accepted newer characters unescaped when built with Go 1.27. [KV.Restore] and
-// [Sessions.UnmarshalText] still read what those builds saved, but [KV.Apply] rejects such log entries. So if you built
-// with Go 1.27, stop the writes, let every node apply its whole log, and snapshot every node before you upgrade.
+// [Sessions.UnmarshalText] still read what those builds saved, but [KV.Apply] rejects such log entries, so replaying
+// them would lose their writes. If you built with Go 1.27, let the clients finish, let every node apply its whole log,
+// and snapshot every node before you upgrade. Don't write again until all nodes are upgraded.
 //
 // # JSON
 //

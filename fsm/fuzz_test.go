@@ -78,7 +78,7 @@ func FuzzRestore(f *testing.F) {
 			require.Equal(t, before, snapshot(t, kv))
 			return
 		}
-		if fsm.IsWrittenWithGo127(string(data)) {
+		if fsm.HasUnescapedNewCharacter(string(data)) {
 			// Snapshot escapes the newer characters, so only the state can be the same.
 			again := fsm.NewKV()
 			require.NoError(t, again.Restore([]byte(snapshot(t, kv))))

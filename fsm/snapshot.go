@@ -133,7 +133,7 @@ func parseApplied(line string) (uint64, error) {
 	return index, nil
 }
 
-// parseSet parses the line of one key, and rejects any spelling that Snapshot would not write.
+// parseSet parses the line of one key, and rejects any spelling that Snapshot would not write with that charset.
 func parseSet(line string, chars charset) (Command, error) {
 	c, err := parseCommand(line, chars)
 	if err != nil {

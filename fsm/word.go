@@ -82,7 +82,8 @@ func (s *scanner) scanQuoted() (string, error) {
 	return strconv.Unquote(prefix)
 }
 
-// checkPrintable returns an error that names the line's first unprintable character.
+// checkPrintable returns an error that names the line's first unprintable character. Its wording is part of
+// responses and so of snapshots, and must not change.
 func (chars charset) checkPrintable(line string) error {
 	at := chars.indexUnprintable(line)
 	if at < 0 {
