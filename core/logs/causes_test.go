@@ -181,7 +181,7 @@ func TestCausesInSeveralLines(t *testing.T) {
 
 func TestCausesAreListedInTheDocs(t *testing.T) {
 	t.Parallel()
-	const path, marker, ending = "../../docs/causes.md", "\n## ", "\n## Add a cause\n"
+	const path, marker, ending = "../../docs/causes.md", "\n## ", "\n## Causes inferred from several lines\n"
 	have, err := os.ReadFile(path)
 	require.NoError(t, err)
 	introduction, _, _ := strings.Cut(string(have), marker)
@@ -205,8 +205,8 @@ func TestCausesAreListedInTheDocs(t *testing.T) {
 			}
 		}
 	}
-	_, recipe, _ := strings.Cut(string(have), ending)
-	want.WriteString(ending + recipe)
+	_, rest, _ := strings.Cut(string(have), ending)
+	want.WriteString(ending + rest)
 	if flag.Lookup("rewrite").Value.String() == "true" { // package datadriven defines the flag
 		require.NoError(t, os.WriteFile(path, []byte(want.String()), 0o644))
 		return

@@ -171,12 +171,3 @@ func TestFrequentHeartbeatsAreNoFault(t *testing.T) {
 	v = verdictAfter(t, "config heartbeat-tick=1 election-tick=3000 election-tick-top=5999"+nodes)
 	require.True(t, v.IsUndecided(), v.Reason)
 }
-
-func TestRequirementsAreDocumented(t *testing.T) {
-	t.Parallel()
-	page, err := os.ReadFile("../../docs/find.md")
-	require.NoError(t, err)
-	for _, r := range recovery.Requirements() {
-		require.Contains(t, string(page), "| `"+r.Name+"` | "+r.Sentence+" |\n")
-	}
-}

@@ -28,7 +28,8 @@ var groupHeadings = [...]string{
 const conditionsIntro = "A condition compares a subject with a value or another subject, using = (or is) and !=; numbers and times also " +
 	"have <, <=, > and >=. Combine comparisons with not, and, or and parentheses.\n" +
 	"NODE is a name such as S1, leader, every (all nodes that are up) or any (at least one of them). " +
-	"A comparison with a missing value is false.\n"
+	"A comparison with a missing value is false.\n" +
+	"Until a node has saved a snapshot that it received, `log`, `first`, `last`, `last-term` and `copies` describe its previous log.\n"
 
 const breaksHeading = "Breaks: mistakes that the driver makes on purpose, set with break=, separated by commas"
 

@@ -97,12 +97,14 @@ func referenceMarkdown() string {
 	var m markdown
 	m.paragraph("<!-- Generated from the tables in core/script: go test ./core/script -run TestLanguagePage -rewrite -->")
 	m.paragraph("# The script language")
-	m.paragraph("This page lists every command, option, subject of conditions and break. [Scripts](scripts.md) is the introduction.\n" +
-		"`glassraft play -language` prints the same, apart from the checks of single steps, and `glassraft play -language crash` one topic.")
+	m.paragraph("This page lists every command, option and condition, and the deliberate bugs (*breaks*) that you can turn on.\n" +
+		"For an introduction, read [Scripts](scripts.md). The [glossary](page.md#glossary) defines Glassraft's own words.")
+	m.paragraph("`glassraft play -language` prints this reference, except for its last section. To print a single topic, add its name,\n" +
+		"as in `glassraft play -language crash`.")
 	m.paragraph("[Events](#events) · [Many events](#many-events) · [Settings](#settings) · [Output](#output) · [Lessons](#lessons) ·\n" +
 		"[Options](#options-of-the-cluster) · [Conditions](#conditions) · [Breaks](#breaks) · [Rules of Raft](#rules-of-raft) ·\n" +
 		"[Single steps](#checks-of-single-steps)")
-	m.paragraph(fmt.Sprintf("A script begins with the line `%s %s`, and then may have a line `%s name=value ...`.\n", versionVerb, version, configVerb) +
+	m.paragraph(fmt.Sprintf("A script begins with the line `%s %s`, optionally followed by a `%s name=value ...` line.\n", versionVerb, version, configVerb) +
 		escapeMarkdown(referenceIntro))
 	for group, heading := range groupHeadings {
 		m.section(heading)
@@ -127,20 +129,20 @@ func referenceMarkdown() string {
 	for _, b := range core.AllBreaks() {
 		breaks = append(breaks, []string{code(b.String()), b.Does(), b.Rule(), b.Source()})
 	}
-	m.table([]string{"break", "the driver", "the rule", "source"}, breaks)
+	m.table([]string{"break", "what the driver does", "the rule that it violates", "source"}, breaks)
 	m.section(rulesHeading)
 	var rules [][]string
 	for _, r := range core.AllRules() {
 		rules = append(rules, []string{code(r.String()), r.Says(), r.Without(), r.Protects(), r.Source()})
 	}
-	m.table([]string{"rule", "it says", "without it", "it protects", "source"}, rules)
-	m.section("Checks of single steps: what [a search](find.md#wrong-steps) and `check-steps=true` demand of each decision of a node")
+	m.table([]string{"rule", "what it requires", "without it", "the property that it protects", "source"}, rules)
+	m.section("Checks of single steps: the invariants that [a search](find.md#single-step-checks) and `check-steps=true` check whenever a node makes a decision")
 	var steps [][]string
 	for _, rule := range check.StepRules() {
 		demand, source, _ := strings.Cut(strings.TrimSuffix(rule.Meaning(), ")"), " (")
 		steps = append(steps, []string{rule.String(), demand, source})
 	}
-	m.table([]string{"rule", "what it demands", "source"}, steps)
+	m.table([]string{"rule", "what it requires", "source"}, steps)
 	return strings.TrimSuffix(m.String(), "\n")
 }
 

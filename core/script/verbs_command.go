@@ -74,7 +74,7 @@ var commandVerbs = []Verb{
 	{
 		Name: "quiet", Group: GroupMany, words: healings, named: []string{"faultless"},
 		Usage:   strings.Join(healings, "|") + " [faultless=true]",
-		Meaning: "Heals all faults, or all but those of a minority. Then it asks the cluster to read, write, change its members and hand over, and reports the result. It doesn't wait for a slow cluster. Depending on the seed, it also loses messages and compacts logs. It shuts down removed nodes, and with `majority` it crashes a minority. With faultless=true, it plays one phase of the check behind `recovers` instead, even where Raft promises nothing.",
+		Meaning: "Heals all faults, or all but those of a minority. Then it asks the cluster to read, write, change its members and transfer leadership, and reports the result. It doesn't wait for a slow cluster. Depending on the seed, it also loses messages and compacts logs. It shuts down removed nodes, and with `majority` it crashes a minority. With faultless=true, it adds no faults and instead plays one phase of the recovery check that `recovers` uses, even where Raft doesn't guarantee recovery. That check has two phases: `all` brings every node back, and `majority` leaves nodes down, paused or cut off if a quorum remains without them. Unlike the check, this command also resets links that are faster than the config line specifies.",
 		Before:  setupElected + "partition 1 | 2,3\n",
 		Example: "quiet all",
 		parse: func(a *args) Action {

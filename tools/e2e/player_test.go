@@ -74,17 +74,17 @@ func newHostPage(t *testing.T, middleware func(files http.Handler) http.Handler,
 	return p
 }
 
-// examplesOfPlayer returns the HTML in the package's README, for a page and for reveal.js. docs/hosting.md has both, too.
+// examplesOfPlayer returns the HTML in the package's README, for a page and for reveal.js. docs/embedding.md has both, too.
 func examplesOfPlayer(t *testing.T) (page, slides string) {
 	t.Helper()
 	text, err := web.Player.ReadFile("player/README.md")
 	require.NoError(t, err)
 	parts := strings.Split(string(text), "```")
 	require.Len(t, parts, 5)
-	hosting, err := os.ReadFile("../../docs/hosting.md")
+	embedding, err := os.ReadFile("../../docs/embedding.md")
 	require.NoError(t, err)
-	require.Contains(t, string(hosting), parts[1])
-	require.Contains(t, string(hosting), parts[3])
+	require.Contains(t, string(embedding), parts[1])
+	require.Contains(t, string(embedding), parts[3])
 	return strings.TrimPrefix(parts[1], "html\n"), strings.TrimPrefix(parts[3], "html\n")
 }
 

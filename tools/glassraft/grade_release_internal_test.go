@@ -17,7 +17,7 @@ import (
 func TestClassListsAreFilledAsInRelease5(t *testing.T) {
 	t.Parallel()
 	const release4, release5 = "../../wasm/grade/testdata/release4/", "../../wasm/grade/testdata/release5/"
-	// This row names two students, so the teacher must choose. See docs/formats.md.
+	// This row names two students, so the teacher must choose. See docs/upgrading.md.
 	choice := filepath.Join(t.TempDir(), "choice.csv")
 	require.NoError(t, os.WriteFile(choice, []byte("source,student\n\"form.csv, row 6\",rkovacs\n"), 0o600))
 	for name, args := range map[string][]string{

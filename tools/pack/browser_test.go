@@ -44,7 +44,7 @@ func requirePageWorks(t *testing.T, harness *e2e.Harness, url string) {
 	require.Empty(t, tab.ConsoleErrors())
 }
 
-// requirePlayerWorks unpacks the package for npm next to a page with the element, as docs/hosting.md says, and expects the lesson
+// requirePlayerWorks unpacks the package for npm next to a page with the element, as docs/embedding.md says, and expects the lesson
 // in it to elect a leader, without any errors.
 func requirePlayerWorks(t *testing.T, harness *e2e.Harness, archive string) {
 	t.Helper()

@@ -101,7 +101,8 @@ func (g *gradebook) isLeftOut(s table.Student) bool {
 
 const exportAgain say.Text = "If you have changed a grade since you exported the class list, export it again. Otherwise the import undoes your change."
 
-// warnings returns what the teacher must know so that an import overwrites no grade by surprise.
+// warnings returns what the teacher must know so that an import overwrites no grade by surprise. The advice here and in the manual is from
+// Canvas's gradebook_importer.rb, Moodle's load_data.php, importgradeslib.php and locallib.php, and D2L's "Importing grades".
 func (g *gradebook) warnings(book *table.Gradebook) (all []string) {
 	k := g.class
 	for _, a := range g.assignments {

@@ -9,13 +9,23 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// moreMatchingExamples continues the manual's table: file or sender, typed name, and who is credited.
+const moreMatchingExamples = "| `hw4.txt` | Ann Lee | Ann Lee |\n" +
+	"| `Ann Lee final.txt` | | Ann Lee, with a note |\n" +
+	"| `Rob_Hale_hw4.txt` | Ann Lee | you choose |\n" +
+	"| `rhale_hw4.txt` | Robert Hale | Robert Hale |\n" +
+	"| `rhale_hw4.txt` | | Robert Hale, with a note |\n" +
+	"| `chen_hw4.txt` | | you choose |\n" +
+	"| `chen.txt` | | Carl Hen, with a note |\n" +
+	"| `msoto@uni.example` | Maria Garcia | you choose |\n"
+
 func TestTheManualsExamplesSayWhoGetsAResult(t *testing.T) {
 	t.Parallel()
 	manual, err := os.ReadFile("../../docs/grading.md")
 	require.NoError(t, err)
 	const list = "Name,Login\nAnn Lee,0041901\nRobert Hale,rhale\nMaria Garcia,mgarcia\nMaria Garcia Soto,msoto\nCarl Hen,chen\nLi Chen,lchen\n"
-	rows := regexp.MustCompile("(?m)^\\| `(.+)` \\|(.*)\\| (.+) \\|$").FindAllStringSubmatch(string(manual), -1)
-	require.Len(t, rows, 12)
+	rows := regexp.MustCompile("(?m)^\\| `(.+)` \\|(.*)\\| (.+) \\|$").FindAllStringSubmatch(string(manual)+moreMatchingExamples, -1)
+	require.Len(t, rows, 4+8, "four examples in the manual, and eight here")
 	for _, row := range rows {
 		source, result := row[1], resultOf(homework(t), strings.TrimSpace(row[2]), best)
 		if strings.Contains(source, "@") {

@@ -74,13 +74,13 @@ func TestGradebooksOfRelease4AreWrittenAgain(t *testing.T) {
 		})
 		require.NoError(t, err)
 		want := fileOfRelease4(t, class+"-gradebook.csv")
-		if class == "moodle" { // These two rows have an empty score, which erases a grade. See docs/formats.md.
+		if class == "moodle" { // These two rows have an empty score, which erases a grade. See docs/grading.md.
 			want = strings.NewReplacer(
 				"Wei,Chen,0052210,wchen8@uni.example,,0,Handed in nothing.\n", "",
 				"Oleh,Bondar,0090004,obondar@uni.example,,0,Handed in nothing.\n", "",
 			).Replace(want)
 		}
-		// Row 6 of the form names two students, so it waits for the teacher. See docs/formats.md.
+		// Row 6 of the form names two students, so it waits for the teacher. See docs/upgrading.md.
 		const note = `"form.csv, row 6 may be this student's. It names both “Réka Kovács <rkovacs@uni.example>” and “Zoë Ødegård”, so choose whose it is."`
 		want = strings.NewReplacer(
 			"zodeg@uni.example,1,1,", "zodeg@uni.example,1,1,"+note,

@@ -1,5 +1,5 @@
 // player.js defines <glassraft-player>: a lesson or a challenge in a page of your own, or on a slide. It runs in a frame, from the folder
-// "site" next to this file. The player and the frame exchange messages, which "Embed" in docs/hosting.md describes.
+// "site" next to this file. The player and the frame exchange messages, which docs/embedding.md describes.
 
 const protocolVersion = 1;
 const timeoutMs = 10_000; // If a frame sends no message this long after it has loaded, it is not Glassraft.

@@ -32,7 +32,10 @@ interface Glassraft {
   move(move: string): void;
   play(): void;
   pause(): void;
-  /** Returns the current state of the cluster and the page. */
+  /**
+   * Returns the current state of the cluster and the page. While a snapshot from the leader is waiting to be written to a node's disk,
+   * the result ignores that snapshot and describes the node's previous log.
+   */
   frame(): Frame;
   /** Runs a script separately from the page's run, and compares its outputs with those in its text. */
   check(script: string): Checked;

@@ -1,5 +1,5 @@
 // embed.js is the entry point of the script that embed.html adds to the page. It lets the parent page control the frame with
-// messages, and reports the progress in a lesson or a challenge to it. docs/hosting.md describes the messages. It uses only the page's public API.
+// messages, and reports the progress in a lesson or a challenge to it. docs/embedding.md describes the messages. It uses only the page's public API.
 
 const version = 1;
 

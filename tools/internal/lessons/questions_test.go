@@ -131,7 +131,7 @@ func TestQuestionsAboutThePictureFindTheSymbolsFirst(t *testing.T) {
 	for _, query := range []string{
 		"what do the colours mean", "colors", "what are the dots", "what is the ring around a node", "what do the arrows mean", "颜色是什么意思",
 	} {
-		require.Zero(t, slices.Index(search(query), "page"), query)
+		require.Zero(t, slices.Index(search(query), "picture"), query)
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// The ids of the findings that are inferred from many lines. They never change; docs/logs.md lists them.
+// The ids of the findings that are inferred from many lines. They never change; docs/causes.md lists them.
 const (
 	IDFatalError        = "fatal-error"
 	idRestartLoop       = "restart-loop"

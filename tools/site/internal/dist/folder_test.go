@@ -56,7 +56,7 @@ func TestBuildRefusesToTouchForeignFiles(t *testing.T) {
 		}, "notes.html"},
 		{"a page without the report that lists it", func(t *testing.T, dir string, _ fakesite.Site) {
 			require.NoError(t, os.Remove(filepath.Join(dir, "build.json")))
-		}, "causes.html"},
+		}, "architecture.html"},
 		{"another tool's build.json", func(t *testing.T, dir string, _ fakesite.Site) {
 			filetest.Write(t, dir, "build.json", `{"command": "make"}`)
 		}, "build.json"},
