@@ -11,11 +11,12 @@
 //
 // # Errors and retries
 //
-// Only the leader accepts writes; other nodes return a [NotLeaderError]. Every error except [ErrRefused] is retryable.
-// A failed write had no effect, unless its error wraps [ErrInDoubt]. To make retries safe in that case too, start each
-// request with a client name and a sequence number, as in "@alice/1 append x a", and resend it unchanged until a node
-// responds. [fsm.KV] executes such a request only once. So does your own state machine, if its Apply calls
-// [fsm.ParseRequest] and then [fsm.Sessions.Once]. For binary commands, build the [fsm.Request] yourself.
+// Only the leader accepts writes; other nodes return a [NotLeaderError]. Every error except [ErrRefused] is retryable,
+// but after [ErrStopped] you need another node. A failed write had no effect, unless its error wraps [ErrInDoubt]. To
+// make retries safe in that case too, start each request with a client name, which identifies its session, and a
+// sequence number, as in "@alice/1 append x a", and resend it unchanged until a node responds. [fsm.KV] executes such a
+// request only once. So does your own state machine, if its Apply calls [fsm.ParseRequest] and then
+// [fsm.Sessions.Once]. For binary commands, build the [fsm.Request] yourself.
 //
 // Check the response too. If the state machine rejects a request, the error is nil and the status is [fsm.StatusError].
 // This happens if a client's name is longer than [fsm.ClientBytesMax] (a UUID is too long). It also happens to every
@@ -23,8 +24,9 @@
 //
 // # Maintenance and backups
 //
-// [Node.Status] reports the current leader, and its LeaderChanged channel is closed when leadership changes. Don't use
-// it as a lock: a new leader can start work before the old one notices the change.
+// [Node.Status] reports the current leader, and its LeaderChanged channel is closed when the leader or the term
+// changes, or the node stops or restarts. Don't use it as a lock: a new leader can start work before the old one
+// notices the change.
 //
 // For a rolling restart, call [Node.HandOver], Stop and Restart on one node at a time. Let that node catch up before
 // you move on. [Node.View] waits until the node has applied all previously acknowledged writes, but more may arrive

@@ -171,3 +171,15 @@ func TestFrequentHeartbeatsAreNoFault(t *testing.T) {
 	v = verdictAfter(t, "config heartbeat-tick=1 election-tick=3000 election-tick-top=5999"+nodes)
 	require.True(t, v.IsUndecided(), v.Reason)
 }
+
+// Programs may depend on these names.
+func TestRequirementsKeepTheirNames(t *testing.T) {
+	t.Parallel()
+	var names []string
+	for _, r := range recovery.Requirements() {
+		names = append(names, r.Name)
+	}
+	require.Equal(t, []string{
+		"leader", "follow", "transfer-ends", "catch-up", "commit", "apply", "leave-joint", "replicate", "read", "write", "change", "hand-over",
+	}, names)
+}

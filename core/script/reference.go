@@ -29,7 +29,7 @@ const conditionsIntro = "A condition compares a subject with a value or another 
 	"have <, <=, > and >=. Combine comparisons with not, and, or and parentheses.\n" +
 	"NODE is a name such as S1, leader, every (all nodes that are up) or any (at least one of them). " +
 	"A comparison with a missing value is false.\n" +
-	"Until a node has saved a snapshot that it received, `log`, `first`, `last`, `last-term` and `copies` describe its previous log.\n"
+	"The subjects `log`, `first`, `last`, `last-term` and `copies` ignore a received snapshot until the node has saved it.\n"
 
 const breaksHeading = "Breaks: mistakes that the driver makes on purpose, set with break=, separated by commas"
 

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// moreMatchingExamples continues the manual's table: file or sender, typed name, and who is credited.
+// moreMatchingExamples holds cases that the manual omits, in its table's format: file or sender, typed name, and who is credited.
 const moreMatchingExamples = "| `hw4.txt` | Ann Lee | Ann Lee |\n" +
 	"| `Ann Lee final.txt` | | Ann Lee, with a note |\n" +
 	"| `Rob_Hale_hw4.txt` | Ann Lee | you choose |\n" +
