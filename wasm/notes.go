@@ -39,7 +39,7 @@ func (p *page) sendNotes() {
 	if !p.notes.open {
 		return
 	}
-	now := p.model.Lessons.Notes(p.model.Cards.Subject())
+	now := p.model.Lessons.Notes(p.model.Cards.Description())
 	if now == p.notes.sent {
 		return
 	}

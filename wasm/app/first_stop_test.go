@@ -26,7 +26,7 @@ func headlinesToRest(t *testing.T, m *app.Model) (all []string) {
 		if m.Session.Situation() != nil {
 			return all
 		}
-		all = append(all, m.Session.Subject().Headline)
+		all = append(all, m.Session.Description().Headline)
 	}
 	require.Fail(t, "the cluster doesn't come to rest")
 	return nil
@@ -43,7 +43,7 @@ func TestASnapshotAppearsBeforeItsEntriesGo(t *testing.T) {
 	} {
 		m := animatedAtRest(t)
 		pagetest.Send(t, m, app.Act{ID: action.Snapshot, Arg: "1"})
-		require.Equal(t, "S1 takes a snapshot", m.Session.Subject().Headline)
+		require.Equal(t, "S1 takes a snapshot", m.Session.Description().Headline)
 		require.NotEmpty(t, m.Session.Frame.Nodes[0].Log.Entries)
 		meanwhile(m)
 		for range 30 {
@@ -58,7 +58,7 @@ func TestASnapshotAppearsFirstWithoutMotion(t *testing.T) {
 	m := animatedAtRest(t)
 	m.Appearance.ReducedMotion = true
 	pagetest.Act(t, m, action.Snapshot, "1")
-	require.Equal(t, "S1 takes a snapshot", m.Session.Subject().Headline)
+	require.Equal(t, "S1 takes a snapshot", m.Session.Description().Headline)
 	for m.Moving() {
 		pagetest.Animate(t, m, 100)
 	}
@@ -83,7 +83,7 @@ func TestASplitVoteBeginsAtItsFirstStop(t *testing.T) {
 	t.Parallel()
 	m := animatedAtRest(t)
 	pagetest.Press(t, m, action.SplitVote)
-	require.Equal(t, "S1 crashed", m.Session.Subject().Headline)
+	require.Equal(t, "S1 crashed", m.Session.Description().Headline)
 	require.Contains(t, headlinesToRest(t, m), "The votes are split")
 }
 
@@ -92,7 +92,7 @@ func TestASuggestionShowsItsOwnHeadlineAtOnce(t *testing.T) {
 	m := animatedAtRest(t)
 	pagetest.Send(t, m, app.Act{ID: action.Suggestion, Arg: "0"})
 	for range 30 {
-		require.Contains(t, m.Session.Subject().Headline, "x=1")
+		require.Contains(t, m.Session.Description().Headline, "x=1")
 		pagetest.Animate(t, m, 20)
 	}
 }

@@ -55,7 +55,7 @@ func TestStopsAreTrueInAwkwardCases(t *testing.T) {
 func TestALateAppendHasAStopIfTheReaderDeliversIt(t *testing.T) {
 	l := newLecture(t, 3, func(*core.Config) {})
 	l.play("go; propose $L set x 1")
-	late := l.Cards.Subject().Marks.Sent[0]
+	late := l.Cards.Description().Marks.Sent[0]
 	l.play(core.Hold{Msg: late}.String() + "; propose $L set x 2; go; " + core.Deliver{Msg: late}.String())
 	told := l.describe()
 	require.Contains(t, told, "S2 ignores the late append: it has these entries already")
@@ -69,12 +69,12 @@ func TestALateAppendHasAStopIfTheReaderDeliversIt(t *testing.T) {
 func TestDroppedMessagesAreNamed(t *testing.T) {
 	l := newLecture(t, 3, func(*core.Config) {})
 	l.play("go; propose $L set x 1")
-	for i, sent := range l.Cards.Subject().Marks.Sent {
+	for i, sent := range l.Cards.Description().Marks.Sent {
 		l.play(core.Drop{Msg: sent}.String())
 		t.Log(l.describe())
-		require.Equal(t, i+1, strings.Count(l.Cards.Subject().Sentence, "The network loses S"))
+		require.Equal(t, i+1, strings.Count(l.Cards.Description().Sentence, "The network loses S"))
 	}
-	require.Equal(t, "2 messages were dropped", l.Cards.Subject().Headline)
+	require.Equal(t, "2 messages were dropped", l.Cards.Description().Headline)
 }
 
 func TestTheEmptyEntryHasOneStop(t *testing.T) {
@@ -84,7 +84,7 @@ func TestTheEmptyEntryHasOneStop(t *testing.T) {
 	require.True(t, allHaveApplied(l.Session.Frame))
 	require.NoError(t, l.Update(app.Act{ID: action.Back})) // from the situation to the last stop
 	require.NoError(t, l.Update(app.Act{ID: action.Back}))
-	require.Equal(t, "S1 wins term 1", l.Cards.Subject().Headline)
+	require.Equal(t, "S1 wins term 1", l.Cards.Description().Headline)
 }
 
 func TestRetriesAreNotCountedAsWrites(t *testing.T) {
@@ -99,13 +99,13 @@ func TestTheReadersHeartbeatHasAStop(t *testing.T) {
 	l := newLecture(t, 3, func(*core.Config) {})
 	l.play("go; tick-heartbeat $L")
 	require.True(t, l.Session.IsAtStop())
-	require.Contains(t, l.Cards.Subject().Sentence, "heartbeat")
+	require.Contains(t, l.Cards.Description().Sentence, "heartbeat")
 }
 
 func TestAStopAboutOneEntryHasNoBandOfAnother(t *testing.T) {
 	l := newLecture(t, 3, func(c *core.Config) { c.Options.AsyncStorageWrites = true })
 	l.play("go; propose $L set x 1; go; propose $L set x 2; go; crash 2; crash 3; propose $L set x 3; 1; restart 2; 1")
-	require.Contains(t, l.Cards.Subject().Headline, "S2 applies")
+	require.Contains(t, l.Cards.Description().Headline, "S2 applies")
 	leader, _ := l.Session.Frame.Leader()
 	require.Less(t, leader.Commit, leader.Log.Last().Index)
 	require.Empty(t, l.Cards.Counts())

@@ -29,12 +29,12 @@ func openCase(t *testing.T, name string) *lecture {
 }
 
 // goBackTo presses Back until the headline has some words.
-func (l *lecture) goBackTo(words string) *narration.Subject {
-	for h := l.Session.History(); !strings.Contains(l.Cards.Subject().Headline, words); {
+func (l *lecture) goBackTo(words string) *narration.Description {
+	for h := l.Session.History(); !strings.Contains(l.Cards.Description().Headline, words); {
 		require.Greater(l.t, h.Depth(h.At()), 1, "no headline has %q:\n%s", words, &l.text)
 		require.NoError(l.t, l.Update(app.Act{ID: action.Back}))
 	}
-	return l.Cards.Subject()
+	return l.Cards.Description()
 }
 
 func TestStopsClaimOnlyWhatHappened(t *testing.T) {
@@ -59,7 +59,7 @@ func TestARetryChangesNext(t *testing.T) {
 
 func TestARefusedChangeIsNotStuck(t *testing.T) {
 	l := openCase(t, "refused-change-stuck")
-	require.Equal(t, "4 requests are stuck at S1", l.Cards.Subject().Headline)
+	require.Equal(t, "4 requests are stuck at S1", l.Cards.Description().Headline)
 	stuck := 0
 	for _, chip := range requests.Chips(&l.Session, requests.Focus{}) {
 		if chip.Stuck {
@@ -81,7 +81,7 @@ func TestFigure7TellsItsRefusals(t *testing.T) {
 func TestTheReadersDuplicateHasAStop(t *testing.T) {
 	l := newLecture(t, 3, func(*core.Config) {})
 	l.play("go; propose $L set x 1")
-	l.play("!; " + core.Duplicate{Msg: l.Cards.Subject().Marks.Sent[0]}.String() + "; go")
+	l.play("!; " + core.Duplicate{Msg: l.Cards.Description().Marks.Sent[0]}.String() + "; go")
 	require.Regexp(t, `ms  S\d gets the duplicate`, l.text.String())
 }
 

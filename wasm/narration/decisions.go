@@ -8,21 +8,21 @@ import (
 	"glassraft/core/view"
 )
 
-// Deed says what some nodes did, or why, before it is put into words.
-type Deed struct {
+// Phrase is a sentence template with its values. It says what some nodes did, or why, but doesn't name them yet.
+type Phrase struct {
 	one, many  say.Text // the templates for a single node and for several; many is "" if one serves both
 	values     []any    // must be comparable
 	namesNodes bool     // the list of nodes comes before the values
 	text       string   // a finished text, in the place of a template
 }
 
-// NewDeed returns a deed whose first value is the list of nodes. one is for a single node, and many for several.
-func NewDeed(one, many say.Text, values ...any) *Deed {
-	return &Deed{one: one, many: many, values: values, namesNodes: true}
+// NewPhrase returns a phrase whose first value is the list of nodes. one is for a single node, and many for several.
+func NewPhrase(one, many say.Text, values ...any) *Phrase {
+	return &Phrase{one: one, many: many, values: values, namesNodes: true}
 }
 
-// Say puts a deed into words. count is the number of nodes, and nodes lists their names.
-func (d *Deed) Say(count int, nodes say.Text) say.Text {
+// Say fills in the phrase. count is the number of nodes, and nodes lists their names.
+func (d *Phrase) Say(count int, nodes say.Text) say.Text {
 	one, many := d.one, d.many
 	switch {
 	case one == "":
@@ -35,168 +35,168 @@ func (d *Deed) Say(count int, nodes say.Text) say.Text {
 	return say.Count(count, one, many, d.values...)
 }
 
-// equals compares templates and values. A Finished deed has only its text to compare.
-func (d *Deed) equals(o *Deed) bool {
+// equals compares templates and values. A Finished phrase has only its text to compare.
+func (d *Phrase) equals(o *Phrase) bool {
 	return d.one == o.one && d.text == o.text && slices.Equal(d.values, o.values)
 }
 
 // Title says what came of a decision.
-func Title(d *view.Decision) say.Text { return DeedOf(d).Say(1, d.Node.String()) }
+func Title(d *view.Decision) say.Text { return PhraseOf(d).Say(1, d.Node.String()) }
 
-// DeedOf puts a decision into words, for its card and for the list of moves, which names all nodes that decided the same.
-func DeedOf(d *view.Decision) *Deed {
+// PhraseOf puts a decision into words, for its card and for the list of moves, which names all nodes that decided the same.
+func PhraseOf(d *view.Decision) *Phrase {
 	decider := d.Decider()
 	switch {
 	case d.Ignored:
-		return NewDeed("{nodes} ignores {sender}’s message", "{nodes} ignore {sender}’s message", d.Peer)
+		return NewPhrase("{nodes} ignores {sender}’s message", "{nodes} ignore {sender}’s message", d.Peer)
 	case decider.Kind == view.CheckTerm && d.Outcome == view.Failed:
-		return NewDeed("{nodes} rejects {sender}’s message", "{nodes} reject {sender}’s message", d.Peer)
+		return NewPhrase("{nodes} rejects {sender}’s message", "{nodes} reject {sender}’s message", d.Peer)
 	case decider.Kind == view.CheckMatched: // It can't know that its own entry is the committed one.
-		return commitDeed(view.Passed, d.Committed)
+		return commitPhrase(view.Passed, d.Committed)
 	case decider.Kind == view.CheckLeaderCommit:
 		return LearnsCommit(d.Committed)
 	}
 	switch d.Kind {
 	case view.DecideVote, view.DecidePreVote:
-		return voteDeed(d.Kind == view.DecidePreVote, d.Outcome == view.Passed, d.Peer)
+		return votePhrase(d.Kind == view.DecidePreVote, d.Outcome == view.Passed, d.Peer)
 	case view.DecideElection, view.DecidePreElection:
-		return electionDeed(d)
+		return electionPhrase(d)
 	case view.DecideAppend:
-		return appendDeed(d)
+		return appendPhrase(d)
 	case view.DecideCommit:
-		return commitDeed(d.Outcome, d.Index)
+		return commitPhrase(d.Outcome, d.Index)
 	case view.DecideApply:
-		return NewDeed("{nodes} skips the entry at index {index}", "{nodes} skip the entry at index {index}", d.Index)
+		return NewPhrase("{nodes} skips the entry at index {index}", "{nodes} skip the entry at index {index}", d.Index)
 	case view.DecideRead, view.DecideProposal, view.DecideChange:
-		return requestDeed(d)
+		return requestPhrase(d)
 	case view.DecideSendSnapshot, view.DecideInstallSnapshot:
-		return snapshotDeed(d)
+		return snapshotPhrase(d)
 	}
-	return roleDeed(d)
+	return rolePhrase(d)
 }
 
-// These deeds also come about without a decision.
+// These phrases also come about without a decision.
 
 // LearnsCommit says that a follower's commit index has advanced.
-func LearnsCommit(index core.Index) *Deed {
-	return NewDeed("{nodes} learns that index {index} is committed", "{nodes} learn that index {index} is committed", index)
+func LearnsCommit(index core.Index) *Phrase {
+	return NewPhrase("{nodes} learns that index {index} is committed", "{nodes} learn that index {index} is committed", index)
 }
 
 // StepsDown says that a leader has become a follower.
-func StepsDown() *Deed { return NewDeed("{nodes} steps down", "{nodes} step down") }
+func StepsDown() *Phrase { return NewPhrase("{nodes} steps down", "{nodes} step down") }
 
 // Follows says who a node's leader is.
-func Follows(leader core.NodeID) *Deed {
-	return NewDeed("{nodes} follows {leader}", "{nodes} follow {leader}", leader)
+func Follows(leader core.NodeID) *Phrase {
+	return NewPhrase("{nodes} follows {leader}", "{nodes} follow {leader}", leader)
 }
 
 // EntersTerm says that a node's term has advanced.
-func EntersTerm(term core.Term) *Deed {
-	return NewDeed("{nodes} enters term {term}", "{nodes} enter term {term}", term)
+func EntersTerm(term core.Term) *Phrase {
+	return NewPhrase("{nodes} enters term {term}", "{nodes} enter term {term}", term)
 }
 
-func voteDeed(isPre, grants bool, candidate core.NodeID) *Deed {
+func votePhrase(isPre, grants bool, candidate core.NodeID) *Phrase {
 	switch {
 	case isPre && grants:
-		return NewDeed("{nodes} would vote for {candidate}", "{nodes} would vote for {candidate}", candidate)
+		return NewPhrase("{nodes} would vote for {candidate}", "{nodes} would vote for {candidate}", candidate)
 	case isPre:
-		return NewDeed("{nodes} wouldn’t vote for {candidate}", "{nodes} wouldn’t vote for {candidate}", candidate)
+		return NewPhrase("{nodes} wouldn’t vote for {candidate}", "{nodes} wouldn’t vote for {candidate}", candidate)
 	case grants:
-		return NewDeed("{nodes} votes for {candidate}", "{nodes} vote for {candidate}", candidate)
+		return NewPhrase("{nodes} votes for {candidate}", "{nodes} vote for {candidate}", candidate)
 	}
-	return NewDeed("{nodes} refuses to vote for {candidate}", "{nodes} refuse to vote for {candidate}", candidate)
+	return NewPhrase("{nodes} refuses to vote for {candidate}", "{nodes} refuse to vote for {candidate}", candidate)
 }
 
-func electionDeed(d *view.Decision) *Deed {
+func electionPhrase(d *view.Decision) *Phrase {
 	switch isPre := d.Kind == view.DecidePreElection; {
 	case isPre && d.Outcome == view.Passed:
-		return NewDeed("{nodes} may campaign", "{nodes} may campaign")
+		return NewPhrase("{nodes} may campaign", "{nodes} may campaign")
 	case isPre && d.Outcome == view.Failed:
-		return NewDeed("{nodes} loses the pre-vote", "{nodes} lose the pre-vote")
+		return NewPhrase("{nodes} loses the pre-vote", "{nodes} lose the pre-vote")
 	case isPre:
-		return NewDeed("{nodes} can’t campaign yet", "{nodes} can’t campaign yet")
+		return NewPhrase("{nodes} can’t campaign yet", "{nodes} can’t campaign yet")
 	case d.Outcome == view.Passed:
-		return NewDeed("{nodes} wins term {term}", "{nodes} win term {term}", d.Term)
+		return NewPhrase("{nodes} wins term {term}", "{nodes} win term {term}", d.Term)
 	case d.Outcome == view.Failed:
-		return NewDeed("{nodes} loses term {term}", "{nodes} lose term {term}", d.Term)
+		return NewPhrase("{nodes} loses term {term}", "{nodes} lose term {term}", d.Term)
 	}
-	return NewDeed("{nodes} hasn’t won term {term} yet", "{nodes} haven’t won term {term} yet", d.Term)
+	return NewPhrase("{nodes} hasn’t won term {term} yet", "{nodes} haven’t won term {term} yet", d.Term)
 }
 
 func entries(n int) say.Text { return say.Count(n, "{n} entry", "{n} entries") }
 
 // appends says that a follower has accepted a number of entries.
-func appends(n int) *Deed {
-	return NewDeed("{nodes} appends {entries}", "{nodes} append {entries}", entries(n))
+func appends(n int) *Phrase {
+	return NewPhrase("{nodes} appends {entries}", "{nodes} append {entries}", entries(n))
 }
 
-func appendDeed(d *view.Decision) *Deed {
+func appendPhrase(d *view.Decision) *Phrase {
 	switch {
 	case d.Decider().Kind == view.CheckUncommitted: // It only reports its own commit index.
-		return NewDeed("{nodes} ignores {sender}’s append request", "{nodes} ignore {sender}’s append request", d.Peer)
+		return NewPhrase("{nodes} ignores {sender}’s append request", "{nodes} ignore {sender}’s append request", d.Peer)
 	case d.Outcome == view.Failed:
-		return NewDeed("{nodes} refuses {sender}’s append request", "{nodes} refuse {sender}’s append request", d.Peer)
+		return NewPhrase("{nodes} refuses {sender}’s append request", "{nodes} refuse {sender}’s append request", d.Peer)
 	case d.Deleted > 0 && d.Appended > 0:
-		return NewDeed("{nodes} deletes {entries} and appends {count}", "{nodes} delete {entries} and append {count}", entries(d.Deleted), d.Appended)
+		return NewPhrase("{nodes} deletes {entries} and appends {count}", "{nodes} delete {entries} and append {count}", entries(d.Deleted), d.Appended)
 	case d.Deleted > 0:
-		return NewDeed("{nodes} deletes {entries}", "{nodes} delete {entries}", entries(d.Deleted))
+		return NewPhrase("{nodes} deletes {entries}", "{nodes} delete {entries}", entries(d.Deleted))
 	case d.Appended > 0:
 		return appends(d.Appended)
 	}
-	return NewDeed("{nodes} accepts, and keeps its log", "{nodes} accept, and keep their logs")
+	return NewPhrase("{nodes} accepts, and keeps its log", "{nodes} accept, and keep their logs")
 }
 
-func commitDeed(outcome view.Verdict, index core.Index) *Deed {
+func commitPhrase(outcome view.Verdict, index core.Index) *Phrase {
 	switch outcome {
 	case view.Passed:
-		return NewDeed("{nodes} commits index {index}", "{nodes} commit index {index}", index)
+		return NewPhrase("{nodes} commits index {index}", "{nodes} commit index {index}", index)
 	case view.Failed:
-		return NewDeed("{nodes} doesn’t commit index {index}", "{nodes} don’t commit index {index}", index)
+		return NewPhrase("{nodes} doesn’t commit index {index}", "{nodes} don’t commit index {index}", index)
 	}
-	return NewDeed("{nodes} can’t commit index {index} yet", "{nodes} can’t commit index {index} yet", index)
+	return NewPhrase("{nodes} can’t commit index {index} yet", "{nodes} can’t commit index {index} yet", index)
 }
 
-func requestDeed(d *view.Decision) *Deed {
+func requestPhrase(d *view.Decision) *Phrase {
 	switch agrees := d.Outcome == view.Passed; {
 	case d.Kind == view.DecideRead && agrees:
-		return NewDeed("{nodes} may serve the read", "{nodes} may serve the read")
+		return NewPhrase("{nodes} may serve the read", "{nodes} may serve the read")
 	case d.Kind == view.DecideRead:
-		return NewDeed("{nodes} can’t serve the read yet", "{nodes} can’t serve the read yet")
+		return NewPhrase("{nodes} can’t serve the read yet", "{nodes} can’t serve the read yet")
 	case d.Kind == view.DecideChange && agrees:
-		return NewDeed("{nodes} starts the membership change", "{nodes} start the membership change")
+		return NewPhrase("{nodes} starts the membership change", "{nodes} start the membership change")
 	case d.Kind == view.DecideChange:
-		return NewDeed("{nodes} refuses the membership change", "{nodes} refuse the membership change")
+		return NewPhrase("{nodes} refuses the membership change", "{nodes} refuse the membership change")
 	case d.Message != nil: // Nobody tells the client.
-		return NewDeed("{nodes} drops the forwarded request", "{nodes} drop the forwarded request")
+		return NewPhrase("{nodes} drops the forwarded request", "{nodes} drop the forwarded request")
 	}
-	return NewDeed("{nodes} refuses the request", "{nodes} refuse the request")
+	return NewPhrase("{nodes} refuses the request", "{nodes} refuse the request")
 }
 
-func snapshotDeed(d *view.Decision) *Deed {
+func snapshotPhrase(d *view.Decision) *Phrase {
 	switch {
 	case d.Kind == view.DecideSendSnapshot:
-		return NewDeed("{nodes} sends {follower} its snapshot", "{nodes} send {follower} their snapshots", d.Peer)
+		return NewPhrase("{nodes} sends {follower} its snapshot", "{nodes} send {follower} their snapshots", d.Peer)
 	case d.Outcome == view.Passed:
-		return NewDeed("{nodes} accepts {sender}’s snapshot", "{nodes} accept {sender}’s snapshot", d.Peer)
+		return NewPhrase("{nodes} accepts {sender}’s snapshot", "{nodes} accept {sender}’s snapshot", d.Peer)
 	case d.Committed > 0:
 		return LearnsCommit(d.Committed)
 	}
-	return NewDeed("{nodes} ignores {sender}’s snapshot", "{nodes} ignore {sender}’s snapshot", d.Peer)
+	return NewPhrase("{nodes} ignores {sender}’s snapshot", "{nodes} ignore {sender}’s snapshot", d.Peer)
 }
 
-// roleDeed is for the decisions about who leads and who follows.
-func roleDeed(d *view.Decision) *Deed {
+// rolePhrase is for the decisions about who leads and who follows.
+func rolePhrase(d *view.Decision) *Phrase {
 	switch {
 	case d.Kind == view.DecideHeartbeat:
 		return Follows(d.Peer)
 	case d.Kind == view.DecideTakeOver:
-		return NewDeed("{nodes} ignores the order to take over", "{nodes} ignore the order to take over")
+		return NewPhrase("{nodes} ignores the order to take over", "{nodes} ignore the order to take over")
 	case d.Kind == view.DecideQuorum && d.Outcome == view.Passed:
-		return NewDeed("{nodes} stays the leader", "{nodes} stay leaders")
+		return NewPhrase("{nodes} stays the leader", "{nodes} stay leaders")
 	case d.Role == core.Leader:
 		return StepsDown()
 	case d.Role == core.Follower:
 		return EntersTerm(d.Term)
 	}
-	return NewDeed("{nodes} stops campaigning", "{nodes} stop campaigning")
+	return NewPhrase("{nodes} stops campaigning", "{nodes} stop campaigning")
 }

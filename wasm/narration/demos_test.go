@@ -66,7 +66,7 @@ var counted = map[view.DecisionKind]string{
 
 // describe returns all that the page shows of its stop.
 func (l *lecture) describe() string {
-	s := l.Cards.Subject()
+	s := l.Cards.Description()
 	text := fmt.Sprintf("%5d ms  %s. %s\n", l.Session.Frame.Now/core.Millisecond, s.Headline, s.Sentence)
 	var details []string
 	if d := l.Cards.Shown(); d != nil {
@@ -177,7 +177,7 @@ func TestDemonstrationsReadLikeLessons(t *testing.T) {
 func (l *lecture) pressUntil(holds func(*view.Frame) bool) (kinds []stop.Kind) {
 	for !holds(l.Session.Frame) {
 		require.True(l.t, l.next())
-		kinds = append(kinds, l.Cards.Subject().Stop.Subject.Kind)
+		kinds = append(kinds, l.Cards.Description().Stop.MainChange.Kind)
 	}
 	return kinds
 }
@@ -187,16 +187,16 @@ func allHaveApplied(f *view.Frame) bool {
 	return has && !slices.ContainsFunc(f.Nodes, func(n view.Node) bool { return n.Applied < leader.Log.Last().Index })
 }
 
-func TestAnOverwrittenEntryHasATraceAtItsStop(t *testing.T) {
+func TestAnOverwrittenEntryIsShownAsLostAtItsStop(t *testing.T) {
 	for seed := range uint64(suite.Size(6, 30)) {
 		l := newLecture(t, 5+int(seed%5), func(c *core.Config) { c.Seed = seed })
 		l.play("go; partition $L,$F; propose $L set x 1; propose $L set x 2; go; propose $N set x 3; go; heal")
 		overwritten := 0
 		for l.next() {
-			for _, c := range l.Cards.Subject().Stop.Changes() {
+			for _, c := range l.Cards.Description().Stop.Changes() {
 				if c.Kind == stop.Overwrites {
 					overwritten++
-					assert.NotEmpty(t, l.Table.Trace(c.Node).Entries, "seed %d, %v: %s", seed, c.Node, l.describe())
+					assert.NotEmpty(t, l.Table.RecentLoss(c.Node).Entries, "seed %d, %v: %s", seed, c.Node, l.describe())
 				}
 			}
 		}

@@ -17,7 +17,7 @@ import (
 // headline says what some nodes did, which is the same for all of them.
 func (t *teller) headline(group []*act) say.Text {
 	nodes := nodesOf(group)
-	text := t.deed(group[0]).Say(len(nodes), t.who(nodes))
+	text := t.phrase(group[0]).Say(len(nodes), t.who(nodes))
 	if slices.ContainsFunc(group, func(a *act) bool { return !a.Again || t.rivalsOf(a) != nil }) {
 		return text
 	}
@@ -28,24 +28,24 @@ func (t *teller) headline(group []*act) say.Text {
 // extend adds what some other nodes did to a headline.
 func (t *teller) extend(headline say.Text, group []*act) say.Text {
 	nodes := nodesOf(group)
-	return say.Fill("{first}; {second}", headline, t.deed(group[0]).Say(len(nodes), names(nodes)))
+	return say.Fill("{first}; {second}", headline, t.phrase(group[0]).Say(len(nodes), names(nodes)))
 }
 
-// fixed returns a deed that reads the same for any nodes.
-func fixed(template say.Text, values ...any) *Deed { return &Deed{one: template, values: values} }
+// fixed returns a phrase that reads the same for any nodes.
+func fixed(template say.Text, values ...any) *Phrase { return &Phrase{one: template, values: values} }
 
-// Finished returns a deed whose text is already complete.
-func Finished(text string) *Deed { return &Deed{text: text} }
+// Finished returns a phrase whose text is already complete.
+func Finished(text string) *Phrase { return &Phrase{text: text} }
 
-// deed returns what an act is. It must do without the act's cause, which only the subject has.
-func (t *teller) deed(a *act) *Deed {
-	for _, describe := range [...]func(*act) *Deed{t.electionDeed, t.logDeed, t.requestDeed} {
-		if deed := describe(a); deed != nil {
-			return deed
+// phrase returns the phrase for an act. It must do without the act's cause, which only the main change has.
+func (t *teller) phrase(a *act) *Phrase {
+	for _, describe := range [...]func(*act) *Phrase{t.electionPhrase, t.logPhrase, t.requestPhrase} {
+		if phrase := describe(a); phrase != nil {
+			return phrase
 		}
 	}
 	if a.Item == nil {
-		return t.handlingDeed(a)
+		return t.handlingPhrase(a)
 	}
 	if a.Item.VoteChanged { // The name of its property, Monotonic Term, suggests that a term went back.
 		return fixed("A node has changed its vote")
@@ -53,8 +53,8 @@ func (t *teller) deed(a *act) *Deed {
 	return Finished(cmp.Or(t.ownPart(a), a.Item.Last.Text, a.Item.Text))
 }
 
-// handlingDeed tells an event that has a stop only because the reader has caused it.
-func (t *teller) handlingDeed(a *act) *Deed {
+// handlingPhrase tells an event that has a stop only because the reader has caused it.
+func (t *teller) handlingPhrase(a *act) *Phrase {
 	switch mark := t.history.Mark(a.Event); {
 	case mark.Lost:
 		return fixed("{sender}’s message doesn’t reach {node}", a.Peer, mark.To)
@@ -63,7 +63,7 @@ func (t *teller) handlingDeed(a *act) *Deed {
 	case isLateAppend(a.decision):
 		return fixed("{node} ignores the late append: it has these entries already", a.Node)
 	case a.decision != nil && a.decision.Node == a.Node:
-		return DeedOf(a.decision)
+		return PhraseOf(a.decision)
 	case a.Node == 0:
 		return fixed("No node changes")
 	case a.Peer != 0 && a.Peer != a.Node:
@@ -98,64 +98,64 @@ func (t *teller) ownPart(a *act) say.Text {
 	return ""
 }
 
-func (t *teller) electionDeed(a *act) *Deed {
+func (t *teller) electionPhrase(a *act) *Phrase {
 	switch a.Kind {
 	case stop.Begins:
 		return Finished(say.Count(len(t.frame.Nodes), "{n} node starts", "{n} nodes start"))
 	case stop.Campaigns:
 		if kind := t.history.Mark(a.Event).Kind; kind != core.KindTick && kind != core.KindCampaign {
-			return NewDeed("{nodes} asks for votes in term {term}", "{nodes} ask for votes in term {term}", a.Term)
+			return NewPhrase("{nodes} asks for votes in term {term}", "{nodes} ask for votes in term {term}", a.Term)
 		}
-		return NewDeed("{nodes} times out and asks for votes", "{nodes} time out and ask for votes")
+		return NewPhrase("{nodes} times out and asks for votes", "{nodes} time out and ask for votes")
 	case stop.AsksForPreVotes:
-		return NewDeed("{nodes} times out and asks for pre-votes", "{nodes} time out and ask for pre-votes")
+		return NewPhrase("{nodes} times out and asks for pre-votes", "{nodes} time out and ask for pre-votes")
 	case stop.Votes, stop.VotesLate:
-		return voteDeed(false, true, a.Peer)
+		return votePhrase(false, true, a.Peer)
 	case stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate, stop.RefusesPreVote:
-		return voteDeed(a.Kind == stop.RefusesPreVote, false, a.Peer)
+		return votePhrase(a.Kind == stop.RefusesPreVote, false, a.Peer)
 	case stop.IgnoresCandidate:
 		if t.history.Mark(a.Event).MsgType == raftpb.MsgPreVote {
-			return NewDeed("{nodes} ignores {candidate}’s request for a pre-vote", "{nodes} ignore {candidate}’s request for a pre-vote", a.Peer)
+			return NewPhrase("{nodes} ignores {candidate}’s request for a pre-vote", "{nodes} ignore {candidate}’s request for a pre-vote", a.Peer)
 		}
-		return NewDeed("{nodes} ignores {candidate}’s request for a vote", "{nodes} ignore {candidate}’s request for a vote", a.Peer)
+		return NewPhrase("{nodes} ignores {candidate}’s request for a vote", "{nodes} ignore {candidate}’s request for a vote", a.Peer)
 	case stop.PreVotes:
-		return voteDeed(true, true, a.Peer)
+		return votePhrase(true, true, a.Peer)
 	case stop.Wins:
-		return NewDeed("{nodes} wins term {term}", "{nodes} win term {term}", a.Term)
+		return NewPhrase("{nodes} wins term {term}", "{nodes} win term {term}", a.Term)
 	case stop.HearsTooLate:
 		return fixed("{voter}’s answer reaches {candidate} too late", a.Peer, a.Node)
 	case stop.Loses:
-		return NewDeed("{nodes} gives up", "{nodes} give up")
+		return NewPhrase("{nodes} gives up", "{nodes} give up")
 	case stop.Yields:
-		return NewDeed("{nodes} gives up and follows {leader}", "{nodes} give up and follow {leader}", a.Peer)
+		return NewPhrase("{nodes} gives up and follows {leader}", "{nodes} give up and follow {leader}", a.Peer)
 	case stop.LacksVotes, stop.Split:
 		if a.Kind == stop.Split || t.rivalsOf(a) != nil {
 			return fixed("The votes are split")
 		}
-		return NewDeed("{nodes} falls short of a majority", "{nodes} fall short of a majority")
+		return NewPhrase("{nodes} falls short of a majority", "{nodes} fall short of a majority")
 	case stop.StepsDown:
 		return StepsDown()
 	case stop.EntersTerm:
 		return EntersTerm(a.Term)
 	case stop.Ignores, stop.IgnoresLate:
 		if a.decision != nil {
-			return DeedOf(a.decision)
+			return PhraseOf(a.decision)
 		}
-		return NewDeed("{nodes} ignores {sender}’s message", "{nodes} ignore {sender}’s message", a.Peer)
+		return NewPhrase("{nodes} ignores {sender}’s message", "{nodes} ignore {sender}’s message", a.Peer)
 	}
 	return nil
 }
 
-func (t *teller) logDeed(a *act) *Deed {
+func (t *teller) logPhrase(a *act) *Phrase {
 	switch a.Kind {
 	case stop.Accepts:
-		return NewDeed("{nodes} receives {entries}", "{nodes} receive {entries}", a.entries())
+		return NewPhrase("{nodes} receives {entries}", "{nodes} receive {entries}", a.entries())
 	case stop.Stores, stop.StoresOwn:
-		return NewDeed("{nodes} stores {entries}", "{nodes} store {entries}", a.entries())
+		return NewPhrase("{nodes} stores {entries}", "{nodes} store {entries}", a.entries())
 	case stop.Overwrites:
-		return NewDeed("{nodes} overwrites its log from index {index}", "{nodes} overwrite their logs from index {index}", a.First)
+		return NewPhrase("{nodes} overwrites its log from index {index}", "{nodes} overwrite their logs from index {index}", a.First)
 	case stop.RefusesAppend:
-		return NewDeed("{nodes} refuses {sender}’s append request", "{nodes} refuse {sender}’s append request", a.Peer)
+		return NewPhrase("{nodes} refuses {sender}’s append request", "{nodes} refuse {sender}’s append request", a.Peer)
 	case stop.StepsBack:
 		if a.moment != nil {
 			return fixed("{leader} retries from index {index} for {follower}", a.Node, a.nextIndex(), a.Peer)
@@ -171,14 +171,14 @@ func (t *teller) logDeed(a *act) *Deed {
 	case stop.LearnsCommit:
 		return LearnsCommit(a.Last)
 	case stop.Applies, stop.Reconfigures:
-		return NewDeed("{nodes} applies {entries}", "{nodes} apply {entries}", a.entries())
+		return NewPhrase("{nodes} applies {entries}", "{nodes} apply {entries}", a.entries())
 	case stop.LeavesJoint:
 		return fixed("{leader} leaves the joint configuration", a.Node)
 	case stop.Skips:
 		if a.original() != nil {
-			return NewDeed("{nodes} skips the duplicate of {request}", "{nodes} skip the duplicate of {request}", a.lastEntry())
+			return NewPhrase("{nodes} skips the duplicate of {request}", "{nodes} skip the duplicate of {request}", a.lastEntry())
 		}
-		return NewDeed("{nodes} skips {entries}", "{nodes} skip {entries}", a.entries())
+		return NewPhrase("{nodes} skips {entries}", "{nodes} skip {entries}", a.entries())
 	case stop.TakesSnapshot:
 		return fixed("{node} takes a snapshot", a.Node)
 	case stop.Compacts:
@@ -187,7 +187,7 @@ func (t *teller) logDeed(a *act) *Deed {
 		return fixed("{leader} sends {follower} a snapshot", a.Node, a.Peer)
 	case stop.GetsSnapshot:
 		if a.decision != nil {
-			return DeedOf(a.decision)
+			return PhraseOf(a.decision)
 		}
 		return fixed("{node} receives {leader}’s snapshot", a.Node, a.Peer)
 	case stop.Installs:
@@ -196,7 +196,7 @@ func (t *teller) logDeed(a *act) *Deed {
 	return nil
 }
 
-func (t *teller) requestDeed(a *act) *Deed {
+func (t *teller) requestPhrase(a *act) *Phrase {
 	switch a.Kind {
 	case stop.Appends:
 		if t.hasSent(a) {
@@ -213,11 +213,11 @@ func (t *teller) requestDeed(a *act) *Deed {
 	case stop.StartsRead:
 		return fixed("{leader} gets a read of {key}", a.Node, userText(a.Key))
 	case stop.ConfirmsLeader:
-		return NewDeed("{nodes} answers {leader}’s heartbeat", "{nodes} answer {leader}’s heartbeat", a.Peer)
+		return NewPhrase("{nodes} answers {leader}’s heartbeat", "{nodes} answer {leader}’s heartbeat", a.Peer)
 	case stop.ConfirmsRead:
 		return fixed("{leader} confirms the read", a.Node)
 	case stop.AnswersRead:
-		return t.readDeed(a)
+		return t.readPhrase(a)
 	case stop.Answers:
 		switch {
 		case a.count > 1:
@@ -244,7 +244,7 @@ func (t *teller) requestDeed(a *act) *Deed {
 	return nil
 }
 
-func (t *teller) readDeed(a *act) *Deed {
+func (t *teller) readPhrase(a *act) *Phrase {
 	if a.count > 1 {
 		return fixed("{node} answers {count} reads", a.Node, a.count)
 	}

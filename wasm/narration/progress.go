@@ -15,7 +15,7 @@ type Progress struct {
 	NextWas  core.Index  // that follower's Next before the leader stepped back; otherwise 0
 }
 
-// progressOf returns the Progress of a group of acts, of which the first is the subject.
+// progressOf returns the Progress of a group of acts, of which the first is the main change.
 func (t *teller) progressOf(group []*act) (p Progress) {
 	switch a := group[0]; a.Kind {
 	case stop.Appends, stop.StoresOwn, stop.Commits, stop.WithholdsCommit, stop.TakesSnapshot, stop.Compacts:
@@ -43,12 +43,12 @@ func ProgressOf(leader *view.Node, follower core.NodeID) view.Progress {
 	return view.Progress{}
 }
 
-// Indexes returns the indexes that the subject is about.
-func (s *Subject) Indexes() (indexes []core.Index) {
+// Indexes returns the indexes that the description is about.
+func (s *Description) Indexes() (indexes []core.Index) {
 	for _, c := range s.Marks.Cells {
 		indexes = append(indexes, c.Index)
 	}
-	switch c := s.Stop.Subject; c.Kind {
+	switch c := s.Stop.MainChange; c.Kind {
 	case stop.Applies, stop.Skips, stop.Reconfigures, stop.LeavesJoint, stop.Answers, stop.TakesSnapshot, stop.SendsSnapshot, stop.GetsSnapshot, stop.Installs:
 		indexes = append(indexes, c.Last)
 	}

@@ -90,15 +90,15 @@ func (p *improviser) improvise() {
 		if p.Session.History().At() != from {
 			require.True(p.t, p.Session.IsAtStop(), "%s has no stop", line)
 			mayContinue := strings.HasPrefix(line, "process-ready")
-			require.True(p.t, mayContinue || p.Cards.Subject().Stop.Subject.Event > from, "%s has the stop of something earlier", line)
-			p.checkSubject()
+			require.True(p.t, mayContinue || p.Cards.Description().Stop.MainChange.Event > from, "%s has the stop of something earlier", line)
+			p.checkDescription()
 		}
 	}
 }
 
 // checkCause checks that a stop's cause has its term, and that it is about the same request.
-func checkCause(t testing.TB, s *narration.Subject) {
-	c, cause := s.Stop.Subject, s.Cause
+func checkCause(t testing.TB, s *narration.Description) {
+	c, cause := s.Stop.MainChange, s.Cause
 	require.Equal(t, c.Term, cause.Term, s.Headline)
 	if c.Kind == stop.AnswersRead && cause.Kind == stop.ConfirmsRead { // One confirmation serves all the reads that it covers.
 		start := cause.Earlier(func(o *stop.Change) bool { return o.Kind == stop.StartsRead && o.Request == c.Request })
@@ -125,8 +125,8 @@ func (p *improviser) run(visit func()) {
 
 var codes = regexp.MustCompile(`@\w+/\d|\b[lvr]\d\b|\d/\d|\bS0\b|[{}]|Msg[A-Z]|  `)
 
-func (p *improviser) checkSubject() {
-	s := p.Cards.Subject()
+func (p *improviser) checkDescription() {
+	s := p.Cards.Description()
 	require.Equal(p.t, p.Session.History().At(), s.Stop.Event)
 	checkCause(p.t, s)
 	require.NotEmpty(p.t, s.Headline)
@@ -134,7 +134,7 @@ func (p *improviser) checkSubject() {
 	require.NotRegexp(p.t, codes, s.Headline+" "+s.Sentence)
 	for _, c := range s.Stop.Changes() {
 		if c.Kind == stop.Overwrites {
-			require.NotEmpty(p.t, p.Table.Trace(c.Node).Entries, "%v has no trace: %s", c.Node, s.Headline)
+			require.NotEmpty(p.t, p.Table.RecentLoss(c.Node).Entries, "%v has no trace: %s", c.Node, s.Headline)
 		}
 	}
 	bands := p.Cards.Counts()
@@ -216,7 +216,7 @@ func (p *improviser) checkRetracing(seen map[history.EventID]string) {
 		}
 		require.NoError(p.t, p.Update(app.Act{ID: action.Back}))
 		if stop.IsAt(h, h.At()) {
-			p.checkSubject()
+			p.checkDescription()
 		}
 	}
 	for _, id := range slices.Backward(slices.Compact(way)) { // Back leads from a situation to the stop at the same event.
@@ -237,7 +237,7 @@ func TestRandomRuns(t *testing.T) {
 			p, seen := newImproviser(t, seed), map[history.EventID]string{}
 			h := p.Session.History()
 			p.run(func() {
-				p.checkSubject()
+				p.checkDescription()
 				seen[h.At()] = p.describe()
 			})
 			events, size := slices.Sorted(maps.Keys(seen)), h.Len()

@@ -22,7 +22,7 @@ var breaches = map[check.Property]say.Text{
 func (a *act) isViolation() bool { return a.Item != nil && a.Item.Last.Kind == story.KindViolation }
 
 // panicReason explains the panics that a faulty disk or driver causes. The library reports their numbers only in its message.
-func panicReason(message string) *Deed {
+func panicReason(message string) *Phrase {
 	matches := func(format string, values ...any) bool {
 		_, err := fmt.Sscanf(message, format, values...)
 		return err == nil

@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-func (t *teller) logReason(a *act) *Deed {
+func (t *teller) logReason(a *act) *Phrase {
 	switch a.Kind {
 	case stop.Accepts:
 		return fixed("The log has changed only in memory so far, and an acknowledgement must wait for the disk.")
@@ -46,7 +46,7 @@ func (t *teller) logReason(a *act) *Deed {
 	return nil
 }
 
-func (t *teller) storeReason(a *act) *Deed {
+func (t *teller) storeReason(a *act) *Phrase {
 	isReplaced := a.cause.Last == a.Last && a.cause.Entry.GetTerm() != a.Entry.GetTerm()
 	if a.cause.Kind != stop.Accepts {
 		return fixed("Its disk has finished a write that began earlier.")
@@ -74,7 +74,7 @@ func (t *teller) storeReason(a *act) *Deed {
 	}
 }
 
-func mismatchReason(a *act) *Deed {
+func mismatchReason(a *act) *Phrase {
 	switch c := a.decider(); {
 	case c.Kind != view.CheckPrevious:
 		return nil
@@ -89,7 +89,7 @@ func mismatchReason(a *act) *Deed {
 	}
 }
 
-func stepBackReason(a *act) *Deed {
+func stepBackReason(a *act) *Phrase {
 	if ProgressOf(a.was(), a.Peer).Match >= a.Last {
 		return fixed("{follower} refused, but it has already acknowledged index {index}, so {leader} goes no further back.", a.Peer, a.Last, a.Node)
 	}
@@ -100,7 +100,7 @@ func stepBackReason(a *act) *Deed {
 	return fixed("{follower} said that it lacks {leader}’s entry at index {index}, so {leader} sends its log again, from further back.", a.Peer, a.Node, a.Last)
 }
 
-func (t *teller) commitReason(a *act) *Deed {
+func (t *teller) commitReason(a *act) *Phrase {
 	switch holder := cmp.Or(a.Peer, a.Node); {
 	case a.moment.Effects.First(core.KindMembershipChanged) != nil:
 		return fixed("The voters have changed, and the copies that it has counted are now a majority.")
@@ -121,7 +121,7 @@ func (t *teller) commitReason(a *act) *Deed {
 	}
 }
 
-func applyReason(a *act) *Deed {
+func applyReason(a *act) *Phrase {
 	switch {
 	case a.moment.Event.Kind() == core.KindRestart:
 		return fixed("After a restart, the state machine catches up by replaying the committed entries from the disk.")
@@ -132,7 +132,7 @@ func applyReason(a *act) *Deed {
 		"{leader} has told them that index {index} is committed, so they may apply the log that far.", a.cause.Peer, a.Last)
 }
 
-func (t *teller) snapshotReason(a *act) *Deed {
+func (t *teller) snapshotReason(a *act) *Phrase {
 	switch c := a.decider(); a.Kind {
 	case stop.TakesSnapshot:
 		return fixed("It saves its state machine as of index {index}, so it may now compact its log up to there.", a.Last)

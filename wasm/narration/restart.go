@@ -8,15 +8,15 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// WithRestartDetails returns the subject of a restart with a sentence that says what has come back from the disk. It returns any other
-// subject unchanged.
-func (s Subject) WithRestartDetails(h *history.History) *Subject {
+// WithRestartDetails returns the description of a restart with a sentence that says what has come back from the disk. It returns any other
+// description unchanged.
+func (s Description) WithRestartDetails(h *history.History) *Description {
 	fx, isRestart := s.Moment.Effects.First(core.KindNodeRestarted).(core.NodeRestarted)
-	if !isRestart || s.Event != s.Stop.Subject.Event {
+	if !isRestart || s.Event != s.Stop.MainChange.Event {
 		return &s
 	}
 	var fault say.Text
-	if s.Stop.Subject.Kind != stop.Action { // The stop is about a driver's bug or a violation.
+	if s.Stop.MainChange.Kind != stop.Action { // The stop is about a driver's bug or a violation.
 		fault = s.Sentence
 	}
 	var restarted, restored []core.NodeID
@@ -41,7 +41,7 @@ func (s Subject) WithRestartDetails(h *history.History) *Subject {
 	}
 	s.Sentence = say.Sentences(fault, say.Text("Each reads its term, vote, entries and commit index from its disk."))
 	if restored != nil {
-		restores := NewDeed("{nodes} restores its snapshot.", "{nodes} restore their snapshots.")
+		restores := NewPhrase("{nodes} restores its snapshot.", "{nodes} restore their snapshots.")
 		s.Sentence = say.Sentences(s.Sentence, restores.Say(len(restored), names(restored)))
 	}
 	return &s

@@ -47,7 +47,7 @@ func TestARestartSaysWhatWasOnTheDisk(t *testing.T) {
 				want := factsOnDisk(t, node(), row.durable)
 				do("restart N")
 				for _, fact := range want {
-					require.Regexp(t, fact, l.Session.Subject().Sentence, seed)
+					require.Regexp(t, fact, l.Session.Description().Sentence, seed)
 				}
 			}
 		})

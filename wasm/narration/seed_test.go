@@ -16,11 +16,11 @@ import (
 func TestANewClustersFirstElectionsHaveOneCandidateEach(t *testing.T) {
 	suite.FullOnly(t, "steps through ten long runs")
 	const (
-		crash    = "crash $L; go; restart $L; go"
-		minority = "propose $N set x 3; go; propose $N set x 4; heal; go"
-		tour     = "propose $L set x 1; go; crash $L; go; propose $N set x 2; go; restart $L; go; partition $N; " + minority
+		crash     = "crash $L; go; restart $L; go"
+		minority  = "propose $N set x 3; go; propose $N set x 4; heal; go"
+		suggested = "propose $L set x 1; go; crash $L; go; propose $N set x 2; go; restart $L; go; partition $N; " + minority
 	)
-	both := []string{tour, crash, "partition $L; " + minority, crash + "; partition $N; " + minority}
+	both := []string{suggested, crash, "partition $L; " + minority, crash + "; partition $N; " + minority}
 	for nodes, runs := range map[int][]string{
 		3: both,
 		5: append(both, "partition $L,$F; "+minority, crash+"; partition $L,$F; "+minority),

@@ -91,7 +91,7 @@ func (s *split) run(h *history.History) (events []core.Event, err error) {
 		}
 	}
 	for len(events) < eventsMax && s.isOpen(h.Cluster()) {
-		if stop.IsAt(h, h.At()) && stop.Latest(h, h.At()).Subject.Kind == stop.LacksVotes {
+		if stop.IsAt(h, h.At()) && stop.Latest(h, h.At()).MainChange.Kind == stop.LacksVotes {
 			if !s.hasHappened(h.Cluster()) {
 				break
 			}

@@ -26,7 +26,7 @@ func (m *Model) showSnapshotFirst(since history.EventID) error {
 	h := m.history
 	snapshot := h.Parent(h.At())
 	is := func(id history.EventID, kind stop.Kind) bool {
-		return id > since && stop.IsAt(h, id) && stop.Latest(h, id).Subject.Kind == kind
+		return id > since && stop.IsAt(h, id) && stop.Latest(h, id).MainChange.Kind == kind
 	}
 	isWatched := m.HasStops() && !m.IsPlayingFast()
 	if !isWatched || !is(snapshot, stop.TakesSnapshot) || !is(h.At(), stop.Compacts) {

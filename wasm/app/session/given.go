@@ -21,7 +21,7 @@ type givenPast struct {
 // NewObserver.
 func (m *Model) StartGiven(h *history.History) error {
 	start := *stop.Latest(h, h.At())
-	start.Subject = &stop.Change{Kind: stop.Begins, Event: start.Event}
+	start.MainChange = &stop.Change{Kind: stop.Begins, Event: start.Event}
 	past := givenPast{h, &start, h.Events(), map[core.HandleID]int{}}
 	for write := range h.Observer().(*check.Checker).Statuses(h.Cluster(), h.Len()) {
 		past.writes[write.Handle] = write.Asked - 1

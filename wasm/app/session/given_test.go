@@ -42,7 +42,7 @@ func startedFrom(t *testing.T, logs, options string) *app.Model {
 	m := pagetest.Page(t, 3)
 	m.Session.Play()
 	require.NoError(t, m.Session.StartGiven(answer.Run))
-	require.NoError(t, m.Session.UpdateSubject())
+	require.NoError(t, m.Session.UpdateDescription())
 	return m
 }
 
@@ -50,10 +50,10 @@ func startedFrom(t *testing.T, logs, options string) *app.Model {
 func pressUntil(t *testing.T, m *app.Model, button action.ID, text string) {
 	t.Helper()
 	var seen []string
-	for !strings.Contains(m.Session.Subject().Headline, text) {
+	for !strings.Contains(m.Session.Description().Headline, text) {
 		require.Less(t, len(seen), 40, "no %q in %q", text, seen)
 		pagetest.Press(t, m, button)
-		seen = append(seen, m.Session.Subject().Headline)
+		seen = append(seen, m.Session.Description().Headline)
 	}
 }
 
@@ -80,12 +80,12 @@ func TestGivenLogsOpenPausedAtTheirStart(t *testing.T) {
 		m := startedFrom(t, logs, "")
 		require.False(t, m.Session.Playing)
 		require.Equal(t, m.Session.Total(), m.Session.Frame.Event)
-		require.Equal(t, "Nobody leads", m.Session.Subject().Headline, logs)
-		require.Empty(t, m.Session.Subject().Indexes())
+		require.Equal(t, "Nobody leads", m.Session.Description().Headline, logs)
+		require.Empty(t, m.Session.Description().Indexes())
 		pagetest.Press(t, m, action.Back)
-		require.NotEqual(t, "Nobody leads", m.Session.Subject().Headline, logs)
+		require.NotEqual(t, "Nobody leads", m.Session.Description().Headline, logs)
 		pagetest.Press(t, m, action.Next)
-		require.Equal(t, "Nobody leads", m.Session.Subject().Headline, logs)
+		require.Equal(t, "Nobody leads", m.Session.Description().Headline, logs)
 	}
 }
 

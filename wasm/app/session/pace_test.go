@@ -77,7 +77,7 @@ func TestTurningPointsStayLonger(t *testing.T) {
 			if !m.Session.IsAtStop() {
 				continue
 			}
-			for _, c := range m.Session.Subject().Stop.Changes() {
+			for _, c := range m.Session.Description().Stop.Changes() {
 				if c.Kind == row.kind {
 					shownMs += pictureMs
 				}

@@ -186,7 +186,7 @@ func TestTheFirstSuggestionsLeadOnFromTheStartPage(t *testing.T) {
 	}
 }
 
-func TestTheTourGoesOnInAReopenedRun(t *testing.T) {
+func TestTheSuggestionsContinueInAReopenedRun(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
 	offered := map[int]string{}

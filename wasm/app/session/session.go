@@ -252,7 +252,7 @@ func (m *Model) checkChangeable() error {
 	return m.mode.Lock()
 }
 
-// RestoreLinks gives every link the usual settings, if any has its own. The story doesn't count that as the user's deed.
+// RestoreLinks gives every link the usual settings, if any has its own. The story doesn't count that as the user's action.
 func (m *Model) RestoreLinks() error {
 	if len(m.Frame.Links) == 0 {
 		return nil

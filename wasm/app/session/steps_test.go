@@ -196,7 +196,7 @@ func TestScrubGoesToAnyEvent(t *testing.T) {
 	require.NotContains(t, pagetest.Enabled(m), action.Back)
 }
 
-func TestAgainRepeatsTheLastStepOrDeed(t *testing.T) {
+func TestAgainRepeatsTheLastStepOrAction(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
 	require.NotContains(t, pagetest.Enabled(m), action.Repeat, "there is nothing to repeat")

@@ -156,7 +156,7 @@ func (m *Model) actionGoesOn() bool {
 	h := m.history
 	s := stop.Latest(h, h.At())
 	e, due, ok := m.peek()
-	if !ok || s.Subject.Kind != stop.Action || due > h.Time(s.Event) {
+	if !ok || s.MainChange.Kind != stop.Action || due > h.Time(s.Event) {
 		return false
 	}
 	return stop.Rehearse(h, func() bool {
@@ -246,7 +246,7 @@ func (m *Model) finishAction(since history.EventID) error {
 	}
 	for i := 0; i < stepEventsMax && !m.pausesHere(); i++ {
 		e, _, ok := m.peek()
-		if s := stop.Unfinished(h, h.At()); !ok || s == nil || !s.Subject.Kind.IsHeadline() {
+		if s := stop.Unfinished(h, h.At()); !ok || s == nil || !s.MainChange.Kind.IsHeadline() {
 			break
 		}
 		if err := m.doEvent(e); err != nil {

@@ -51,7 +51,7 @@ func TestTheMotionEndsExactlyAtTheStop(t *testing.T) {
 		require.True(t, m.Session.IsAtStop())
 		require.Equal(t, still.Session.Frame, m.Session.Frame)
 		require.Equal(t, still.Session.Clock, m.Session.Clock)
-		require.Equal(t, still.Session.Subject().Sentence, m.Session.Subject().Sentence)
+		require.Equal(t, still.Session.Description().Sentence, m.Session.Description().Sentence)
 	}
 	requireOneBranch(t, m)
 }
@@ -85,9 +85,9 @@ func TestAnActionInMidMotionEndsAtItsOwnStop(t *testing.T) {
 		clock := m.Session.Clock
 		pagetest.Act(t, m, id, "2")
 		pagetest.Settle(t, m)
-		require.Equal(t, clock, m.Session.History().Time(m.Session.Subject().Event), id)
+		require.Equal(t, clock, m.Session.History().Time(m.Session.Description().Event), id)
 		require.True(t, m.Session.IsAtStop(), id)
-		require.Contains(t, m.Session.Subject().Headline, "S2", id)
+		require.Contains(t, m.Session.Description().Headline, "S2", id)
 		require.False(t, m.Session.Frame.Nodes[1].Ready, id)
 		requireOneBranch(t, m)
 	}
@@ -120,12 +120,12 @@ func TestAfterACallOfTheAPIThePageTellsTheEvent(t *testing.T) {
 		require.NoError(t, byEvents.Load(m.Session.Script()))
 		require.NoError(t, call(byEvents))
 		require.NoError(t, m.Atomically(func() error { return call(m) }))
-		require.Nil(t, m.Session.Subject(), name)
+		require.Nil(t, m.Session.Description(), name)
 		require.Equal(t, pagetest.FrameOf(t, byEvents), pagetest.FrameOf(t, m), name)
 
 		pagetest.Press(t, m, action.Next)
 		pagetest.Settle(t, m)
-		require.NotNil(t, m.Session.Subject(), name)
+		require.NotNil(t, m.Session.Description(), name)
 		require.NoError(t, byEvents.Load(m.Session.Script()))
 		require.Equal(t, byEvents.Session.Explanation.Sentence, pagetest.FrameOf(t, m)["sentence"], "also at a stop")
 	}
@@ -140,7 +140,7 @@ func TestAStopStaysLongEnoughToBeRead(t *testing.T) {
 		pagetest.Press(t, m, action.Play)
 		for i := range 3 {
 			shownMs := 0
-			for told := m.Session.Subject(); m.Session.Subject() == told; shownMs += pictureMs {
+			for told := m.Session.Description(); m.Session.Description() == told; shownMs += pictureMs {
 				require.Less(t, shownMs, 10*readingMs, "speed %d", speed)
 				pagetest.Animate(t, m, pictureMs)
 			}

@@ -10,9 +10,9 @@ import (
 
 // telling is the stop that the page tells.
 type telling struct {
-	subject *narration.Subject
-	ageMs   float64 // how long the run has played since the subject changed
-	isEvent bool    // the user has stepped to this very event, so the column tells that instead
+	description *narration.Description
+	ageMs       float64 // how long the run has played since the description changed
+	isEvent     bool    // the user has stepped to this very event, so the column tells that instead
 
 	moments    *narration.Moments // a cache, which a rollback need not restore
 	generation int                // that of moments
@@ -21,23 +21,23 @@ type telling struct {
 // readingMs is how long a stop stays in the column while the run plays.
 const readingMs = 2000
 
-// Subject returns the stop that the page tells. It returns nil if the page tells a single event, or has another text.
-func (m *Model) Subject() *narration.Subject { return m.telling.subject }
+// Description returns the description of the stop that the page tells. It returns nil if the page tells a single event, or has another text.
+func (m *Model) Description() *narration.Description { return m.telling.description }
 
 // TellEvent makes the page tell the current event instead of the latest stop, until the run moves.
 func (m *Model) TellEvent() { m.telling.isEvent = true }
 
-// IsSubjectCurrent reports whether there is a subject, and no stop has followed it. A fast run outpaces the reader.
-func (m *Model) IsSubjectCurrent() bool {
-	told, latest := m.telling.subject, m.stopToTell()
-	return told != nil && latest != nil && *told.Stop.Subject == *latest.Subject && told.Stop.Event == latest.Event
+// IsDescriptionCurrent reports whether there is a description, and no stop has followed it. A fast run outpaces the reader.
+func (m *Model) IsDescriptionCurrent() bool {
+	told, latest := m.telling.description, m.stopToTell()
+	return told != nil && latest != nil && *told.Stop.MainChange == *latest.MainChange && told.Stop.Event == latest.Event
 }
 
-// IsAtStop reports whether the picture stands still at the subject's stop.
+// IsAtStop reports whether the picture stands still at the stop that is described.
 func (m *Model) IsAtStop() bool {
 	isStill := !m.IsRunning() || m.restMs > 0
-	isTold := m.Subject() != nil && m.Situation() == nil
-	return isStill && isTold && m.Subject().Stop.Event == m.history.At()
+	isTold := m.Description() != nil && m.Situation() == nil
+	return isStill && isTold && m.Description().Stop.Event == m.history.At()
 }
 
 // Moments returns the cache of the latest events of the history that is shown.
@@ -61,8 +61,8 @@ func (m *Model) stopToTell() *stop.Stop {
 		return nil
 	}
 	latest := m.latestStop(h.At())
-	if s := stop.Unfinished(h, h.At()); s != nil && s.Subject.Kind.IsHeadline() && !m.pausesHere() {
-		if isOwn := len(m.ownBetween(s.Subject.Event, s.Subject.Event)) > 0; isOwn || !m.IsRunning() {
+	if s := stop.Unfinished(h, h.At()); s != nil && s.MainChange.Kind.IsHeadline() && !m.pausesHere() {
+		if isOwn := len(m.ownBetween(s.MainChange.Event, s.MainChange.Event)) > 0; isOwn || !m.IsRunning() {
 			return s
 		}
 	}
@@ -72,9 +72,9 @@ func (m *Model) stopToTell() *stop.Stop {
 	return latest
 }
 
-// Work returns what the disks and state machines have done in the latest stop, with its subject. Without a subject, the
+// Work returns what the disks and state machines have done in the latest stop, with its main change. Without a main change, the
 // work is that of a single event, or of the way to the next stop.
-func (m *Model) Work() (work []stop.Work, subject *stop.Change) {
+func (m *Model) Work() (work []stop.Work, mainChange *stop.Change) {
 	h := m.history
 	switch s := m.stopToTell(); {
 	case h.At() == history.Start, m.Situation() != nil:
@@ -84,54 +84,54 @@ func (m *Model) Work() (work []stop.Work, subject *stop.Change) {
 	case m.Travelling():
 		return stop.WorkBetween(h, s.Event, h.At()), nil
 	default: // The stops that Next has passed aren't told, so their work is left out.
-		return stop.WorkBetween(h, m.stopBefore(s).End(), h.At()), s.Subject
+		return stop.WorkBetween(h, m.stopBefore(s).End(), h.At()), s.MainChange
 	}
 }
 
-// UpdateSubject tells the latest stop, unless the reader is still busy with an earlier one. It may seek in the history, and then
+// UpdateDescription tells the latest stop, unless the reader is still busy with an earlier one. It may seek in the history, and then
 // returns to the current event.
-func (m *Model) UpdateSubject() (err error) {
+func (m *Model) UpdateDescription() (err error) {
 	if err := m.watchForRest(); err != nil {
 		return err
 	}
 	moments, t, s := m.Moments(), &m.telling, m.stopToTell()
-	was := t.subject
+	was := t.description
 	isBeingRead := was != nil && (m.Travelling() || m.Playing && m.restMs == 0 && t.ageMs < readingMs)
 	switch {
 	case s == nil:
-		t.subject = nil
-	case isBeingRead, m.IsSubjectCurrent():
+		t.description = nil
+	case isBeingRead, m.IsDescriptionCurrent():
 	case was != nil && m.Playing && m.passes(s):
 	case s == m.past.start:
-		t.subject, err = narration.TellGivenStart(m.history, s, moments)
+		t.description, err = narration.TellGivenStart(m.history, s, moments)
 		t.ageMs = 0
 	default:
-		t.subject, err = narration.TellAfter(m.history, m.pauseBefore(s).End(), s, moments)
+		t.description, err = narration.TellAfter(m.history, m.pauseBefore(s).End(), s, moments)
 		if err == nil && m.isFreePlay() {
-			t.subject = t.subject.WithRestartDetails(m.history)
+			t.description = t.description.WithRestartDetails(m.history)
 		}
 		t.ageMs = 0
 	}
 	m.addStaleAnswer()
-	if t.subject != was {
+	if t.description != was {
 		m.Revision++
 	}
 	return err
 }
 
-// addStaleAnswer makes the subject say so if its answer has violated Linearizability.
+// addStaleAnswer makes the description say so if its answer has violated Linearizability.
 func (m *Model) addStaleAnswer() {
-	told := m.telling.subject
+	told := m.telling.description
 	isMoving := m.IsRunning() && m.restMs == 0
 	if told == nil || told.Broken || isMoving {
 		return
 	}
-	if kind := told.Stop.Subject.Kind; kind != stop.AnswersRead && kind != stop.Answers {
+	if kind := told.Stop.MainChange.Kind; kind != stop.AnswersRead && kind != stop.Answers {
 		return
 	}
 	for _, v := range m.Checks().checker.Judge().Violations {
-		if v.Event == m.history.Depth(told.Stop.Subject.Event) {
-			m.telling.subject = told.WithViolation(v)
+		if v.Event == m.history.Depth(told.Stop.MainChange.Event) {
+			m.telling.description = told.WithViolation(v)
 		}
 	}
 }

@@ -54,8 +54,8 @@ func (m *Model) Event() int {
 		return 0
 	case s.Traits().InSetup:
 		return 0
-	case s.Subject() != nil:
-		return s.History().Depth(s.Subject().Event)
+	case s.Description() != nil:
+		return s.History().Depth(s.Description().Event)
 	case s.EarlierStep != nil && s.ExplainedEvent <= s.Frame.Event:
 		return s.ExplainedEvent
 	default:
@@ -109,7 +109,7 @@ func (m *Model) showAt(arg string) error {
 	m.panels.Open(panels.TabSource)
 	name, argument, _ := strings.Cut(arg, " ")
 	m.window.Send(browser.TellSource{Name: name, Argument: argument})
-	if arg == AtReady && m.session.Subject() == nil && explained != m.Event() { // The run has played on since that Ready.
+	if arg == AtReady && m.session.Description() == nil && explained != m.Event() { // The run has played on since that Ready.
 		defer m.session.TellEvent()
 		return m.session.SeekIndex(explained)
 	}

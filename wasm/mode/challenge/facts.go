@@ -16,19 +16,19 @@ func (o *outcome) addState(was, now *view.Node) {
 	id, isNew := now.ID, was.Role != now.Role || was.Term != now.Term
 	switch {
 	case was.Up && now.DownReason != "":
-		o.addDeed(id, weightDecisive, "{nodes} panics", "{nodes} panic")
+		o.addPhrase(id, weightDecisive, "{nodes} panics", "{nodes} panic")
 	case was.Up && !now.Up:
-		o.addDeed(id, weightUsual, "{nodes} is down", "{nodes} are down")
+		o.addPhrase(id, weightUsual, "{nodes} is down", "{nodes} are down")
 	case !was.Up && now.Up:
-		o.addDeed(id, weightUsual, "{nodes} is back, in term {term}", "{nodes} are back, in term {term}", now.Term)
+		o.addPhrase(id, weightUsual, "{nodes} is back, in term {term}", "{nodes} are back, in term {term}", now.Term)
 	case !was.Paused && now.Paused:
-		o.addDeed(id, weightUsual, "{nodes} stands still", "{nodes} stand still")
+		o.addPhrase(id, weightUsual, "{nodes} stands still", "{nodes} stand still")
 	case was.Paused && !now.Paused:
-		o.addDeed(id, weightUsual, "{nodes} runs again", "{nodes} run again")
+		o.addPhrase(id, weightUsual, "{nodes} runs again", "{nodes} run again")
 	case isNew && now.Role == core.Candidate.String():
-		o.addDeed(id, weightNotable, "{nodes} asks for votes in term {term}", "{nodes} ask for votes in term {term}", now.Term)
+		o.addPhrase(id, weightNotable, "{nodes} asks for votes in term {term}", "{nodes} ask for votes in term {term}", now.Term)
 	case isNew && now.Role == core.PreCandidate.String():
-		o.addDeed(id, weightNotable, "{nodes} asks for pre-votes", "{nodes} ask for pre-votes")
+		o.addPhrase(id, weightNotable, "{nodes} asks for pre-votes", "{nodes} ask for pre-votes")
 	case was.Role == core.Leader.String() && now.Role != was.Role:
 		o.addOf(id, weightUsual, narration.StepsDown())
 	case now.Up && was.Commit < now.Commit:
@@ -49,11 +49,11 @@ func (o *outcome) addLog(was, now *view.Node) {
 		}
 	}
 	if i := slices.IndexFunc(was.Log.Entries, lacks(now.Log)); i >= 0 {
-		o.addDeed(now.ID, o.ofLogs(weightDecisive), "{nodes} loses {entries}", "{nodes} lose {entries}", nameEntries(was.Log.Entries[i:]))
+		o.addPhrase(now.ID, o.ofLogs(weightDecisive), "{nodes} loses {entries}", "{nodes} lose {entries}", nameEntries(was.Log.Entries[i:]))
 	}
 	hasWon := now.Role == core.Leader.String() && was.Role != now.Role // Every new leader appends an empty entry.
 	if i := slices.IndexFunc(now.Log.Entries, lacks(was.Log)); i >= 0 && !hasWon {
-		o.addDeed(now.ID, o.ofLogs(weightUsual), "{nodes} appends {entries}", "{nodes} append {entries}", nameEntries(now.Log.Entries[i:]))
+		o.addPhrase(now.ID, o.ofLogs(weightUsual), "{nodes} appends {entries}", "{nodes} append {entries}", nameEntries(now.Log.Entries[i:]))
 	}
 }
 
@@ -72,7 +72,7 @@ func nameEntries(entries []view.Entry) any {
 // addDecision adds what a node has decided, in the words of its card.
 func (o *outcome) addDecision(d *view.Decision) {
 	if w, isListed := o.weigh(d); isListed {
-		o.addOf(d.Node, w, narration.DeedOf(d))
+		o.addOf(d.Node, w, narration.PhraseOf(d))
 	}
 }
 
@@ -116,9 +116,9 @@ func (o *outcome) addEffect(fx core.Effect) {
 	case core.RequestDone:
 		o.addResult(fx)
 	case core.MembershipChanged:
-		o.addDeed(fx.Node, weightNotable, "{nodes} applies the membership change", "{nodes} apply the membership change")
+		o.addPhrase(fx.Node, weightNotable, "{nodes} applies the membership change", "{nodes} apply the membership change")
 	case core.SnapshotInstalled:
-		o.addDeed(fx.Node, weightNotable, "{nodes} installs a snapshot", "{nodes} install a snapshot")
+		o.addPhrase(fx.Node, weightNotable, "{nodes} installs a snapshot", "{nodes} install a snapshot")
 	case core.SnapshotTaken:
 		o.add(weightUsual, say.Fill("{node}’s snapshot ends at index {index}", fx.Node, fx.ID.Index))
 	case core.Compacted:
@@ -134,11 +134,11 @@ func (o *outcome) addEffect(fx core.Effect) {
 	case core.LinksMended:
 		o.add(weightMinor, "messages get through again")
 	case core.MessageLost:
-		o.addDeed(fx.Message.To(), weightMinor, "a message to {nodes} is lost", "messages to {nodes} are lost")
+		o.addPhrase(fx.Message.To(), weightMinor, "a message to {nodes} is lost", "messages to {nodes} are lost")
 	case core.EntriesAppended:
-		o.addDeed(fx.Node, weightRoutine, "{nodes} writes to disk", "{nodes} write to disk")
+		o.addPhrase(fx.Node, weightRoutine, "{nodes} writes to disk", "{nodes} write to disk")
 	case core.HardStateSaved:
-		o.addDeed(fx.Node, weightRoutine, "{nodes} writes to disk", "{nodes} write to disk")
+		o.addPhrase(fx.Node, weightRoutine, "{nodes} writes to disk", "{nodes} write to disk")
 	case core.MessageSent:
 		o.addSent(fx.Message)
 	}
@@ -161,6 +161,6 @@ func (o *outcome) addSent(m *core.Message) {
 	case m.Raft.GetType() == raftpb.MsgProp || m.Raft.GetType() == raftpb.MsgReadIndex:
 		o.add(weightUsual, say.Fill("{node} forwards the request to {leader}", m.From(), m.To()))
 	default:
-		o.addDeed(m.To(), weightRoutine, "a message is on its way to {nodes}", "messages are on their way to {nodes}")
+		o.addPhrase(m.To(), weightRoutine, "a message is on its way to {nodes}", "messages are on their way to {nodes}")
 	}
 }

@@ -26,7 +26,7 @@ const factsMax = 2
 // fact is something that happened in a move. Nodes that did the same share one fact.
 type fact struct {
 	weight weight
-	words  *narration.Deed
+	words  *narration.Phrase
 	nodes  []core.NodeID
 }
 
@@ -90,7 +90,7 @@ func (o *outcome) add(w weight, text say.Text) {
 }
 
 // addOf adds a fact about a node, or adds the node to an equal fact about others.
-func (o *outcome) addOf(id core.NodeID, w weight, words *narration.Deed) {
+func (o *outcome) addOf(id core.NodeID, w weight, words *narration.Phrase) {
 	text := words.Say(1, "")
 	i := slices.IndexFunc(o.facts, func(f fact) bool { return f.words.Say(1, "") == text })
 	switch {
@@ -101,9 +101,9 @@ func (o *outcome) addOf(id core.NodeID, w weight, words *narration.Deed) {
 	}
 }
 
-// addDeed adds a fact whose first value is a list of nodes. one is for a single node, and many for several.
-func (o *outcome) addDeed(id core.NodeID, w weight, one, many say.Text, values ...any) {
-	o.addOf(id, w, narration.NewDeed(one, many, values...))
+// addPhrase adds a fact whose first value is a list of nodes. one is for a single node, and many for several.
+func (o *outcome) addPhrase(id core.NodeID, w weight, one, many say.Text, values ...any) {
+	o.addOf(id, w, narration.NewPhrase(one, many, values...))
 }
 
 // ofLogs returns the weight of a fact about logs, which tells little if the picture doesn't show them.

@@ -16,7 +16,7 @@ type Notes struct {
 
 // Notes returns the current notes, in the reader's language. Comments in a lesson are notes for its presenter:
 // readers do not see them. stop is what the column tells outside a lesson, or nil.
-func (m *Model) Notes(stop *narration.Subject) Notes {
+func (m *Model) Notes(stop *narration.Description) Notes {
 	if stop != nil {
 		return Notes{
 			Where: say.Shown(stop.Topic),

@@ -16,7 +16,7 @@ import (
 func TestNotesOfALesson(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
-	require.Equal(t, lesson.Notes{Where: "event 1 of 1", Now: m.Session.Explanation.Sentence}, m.Lessons.Notes(m.Cards.Subject()))
+	require.Equal(t, lesson.Notes{Where: "event 1 of 1", Now: m.Session.Explanation.Sentence}, m.Lessons.Notes(m.Cards.Description()))
 	require.NoError(t, m.Update(app.FileOpened{Name: "talk.txt", Content: []byte(`glassraft 1
 title A talk
 add-nodes 3 voters=(1,2,3)
@@ -34,9 +34,9 @@ say Thank you.
 	require.Equal(t, lesson.Notes{
 		Where: "A talk: step 1 of 3", Now: "Welcome.",
 		Notes: "Ask the audience who will be first. Wait for an answer.\nRight answer to the next question: S2", Next: "Who asks for votes?",
-	}, m.Lessons.Notes(m.Cards.Subject()))
+	}, m.Lessons.Notes(m.Cards.Description()))
 	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
-	require.Equal(t, lesson.Notes{Where: "A talk: step 2 of 3", Now: "Who asks for votes?", Notes: "Right answer: S2", Next: "Thank you."}, m.Lessons.Notes(m.Cards.Subject()))
+	require.Equal(t, lesson.Notes{Where: "A talk: step 2 of 3", Now: "Who asks for votes?", Notes: "Right answer: S2", Next: "Thank you."}, m.Lessons.Notes(m.Cards.Description()))
 }
 
 // The next text takes its values from the run, so they are unknown before it was there once.
@@ -51,11 +51,11 @@ say S2 leads term {S2.term}, and
   {S1.leader} has their votes.
   Good.
 `)
-	require.Equal(t, "S2 leads term …, and … has their votes.\nGood.", m.Lessons.Notes(m.Cards.Subject()).Next)
+	require.Equal(t, "S2 leads term …, and … has their votes.\nGood.", m.Lessons.Notes(m.Cards.Description()).Next)
 	pagetest.Act(t, m, action.LessonNext, "")
-	require.Empty(t, m.Lessons.Notes(m.Cards.Subject()).Next)
+	require.Empty(t, m.Lessons.Notes(m.Cards.Description()).Next)
 	pagetest.Act(t, m, action.LessonBack, "")
-	require.Equal(t, "S2 leads term 1, and S2 has their votes.\nGood.", m.Lessons.Notes(m.Cards.Subject()).Next)
+	require.Equal(t, "S2 leads term 1, and S2 has their votes.\nGood.", m.Lessons.Notes(m.Cards.Description()).Next)
 }
 
 // The template's comments to its author are not notes for a presenter.
@@ -66,7 +66,7 @@ func TestNotesOfTheTemplateAreNone(t *testing.T) {
 	require.Equal(t, 1, m.Lessons.Player().Slide().Step)
 	require.Contains(t, web.Template, "\n# This is a template")
 	for step := range m.Lessons.Player().Slide().Steps {
-		notes := m.Lessons.Notes(m.Cards.Subject()).Notes
+		notes := m.Lessons.Notes(m.Cards.Description()).Notes
 		for _, c := range m.Lessons.Player().Slide().Choices {
 			notes = strings.Replace(notes, "✗ "+c.Text+"\n"+c.Why, "", 1)
 		}

@@ -79,7 +79,7 @@ func (m *Model) runToStop() error {
 // hasWholeStop reports whether the branch has a next stop that no further command can add to, as the next cut of a wall would.
 func hasWholeStop(h *history.History) bool {
 	s := stop.Next(h, h.At())
-	return s != nil && (s.Subject.Kind != stop.Action || s.Event != h.End(h.At()))
+	return s != nil && (s.MainChange.Kind != stop.Action || s.Event != h.End(h.At()))
 }
 
 // nextCommand runs the next command. It returns the command's error but still moves past the command, as "glassraft play" does.

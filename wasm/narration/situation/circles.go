@@ -27,19 +27,19 @@ func (f *facts) secondsSince(event history.EventID) string {
 
 // changingLeaders is the row for a run in which no leader lasts.
 func changingLeaders(f *facts) *Situation {
-	spell := stop.SpellOf(f.History)
-	if f.Occasion != Circles || spell.Deposed < stop.DeposedMin {
+	sinceAction := stop.SinceLatestAction(f.History)
+	if f.Occasion != Circles || sinceAction.Deposed < stop.DeposedMin {
 		return nil
 	}
-	s := tell(say.Fill("{count} leaders stepped down in {seconds} s", spell.Deposed, f.secondsSince(spell.Action)), "")
-	if spell.Deposed == 3 {
-		s.Headline = say.Fill("Three leaders stepped down in {seconds} s", f.secondsSince(spell.Action))
+	s := tell(say.Fill("{count} leaders stepped down in {seconds} s", sinceAction.Deposed, f.secondsSince(sinceAction.Action)), "")
+	if sinceAction.Deposed == 3 {
+		s.Headline = say.Fill("Three leaders stepped down in {seconds} s", f.secondsSince(sinceAction.Action))
 	}
-	stepDowns := f.changesSince(spell.Action, stop.StepsDown)
+	stepDowns := f.changesSince(sinceAction.Action, stop.StepsDown)
 	s.Sentence = describeStepDowns(stepDowns)
 	f.addDisruptors(s, stepDowns)
 	hasDisruptor := s.Moves != nil
-	f.addLosses(s, spell.Action)
+	f.addLosses(s, sinceAction.Action)
 	if last := stepDowns[len(stepDowns)-1]; !hasDisruptor {
 		f.addTiming(s, f.node(last.Node))
 		if last.Peer != 0 && f.possible(s.Moves) == nil {
@@ -123,8 +123,8 @@ func stalled(f *facts) *Situation {
 	if f.Occasion != Circles {
 		return nil
 	}
-	spell := stop.SpellOf(f.History)
-	since := spell.FirstAttempt
+	sinceAction := stop.SinceLatestAction(f.History)
+	since := sinceAction.FirstAttempt
 	s := blocked(f)
 	if s == nil {
 		s = &Situation{}
@@ -145,7 +145,7 @@ func stalled(f *facts) *Situation {
 		}
 	}
 	attempts := say.Fill("{nodes} asked for votes {count} times.", english.List(candidates), len(elections))
-	if spell.HasRequests {
+	if sinceAction.HasRequests {
 		attempts = ""
 		if slices.ContainsFunc(f.Frame.Clients, isBusy) {
 			attempts = say.Text("The clients keep trying.")

@@ -231,6 +231,6 @@ func TestEndingTheFaultsKeepsTheFasterLinks(t *testing.T) {
 func TestTheNetworkIsNotBlamedForFrozenVoters(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Scripted(t, pagetest.Three+"pause 1\npause 2\nrun until term = 2\nprocess-ready 3\nrun for 1ms\n")
-	require.NoError(t, m.Session.UpdateSubject())
-	require.Contains(t, m.Session.Subject().Sentence, "before it had a majority")
+	require.NoError(t, m.Session.UpdateDescription())
+	require.Contains(t, m.Session.Description().Sentence, "before it had a majority")
 }

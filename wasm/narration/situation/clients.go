@@ -48,7 +48,7 @@ func (f *facts) tallyClients() (t clientTally) {
 			}
 		}
 	}
-	hasActedSince := f.History.Depth(stop.SpellOf(f.History).Action) > requests[0].Event
+	hasActedSince := f.History.Depth(stop.SinceLatestAction(f.History).Action) > requests[0].Event
 	if t.givenUp == 0 && hasActedSince { // They would seem to have survived a later fault.
 		return clientTally{}
 	}

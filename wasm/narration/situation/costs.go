@@ -80,7 +80,7 @@ func (f *facts) describeFailover() say.Text {
 		return ""
 	}
 	commit := f.commitOf(crash.Commit + 1)
-	if commit < stop.SpellOf(h).Action {
+	if commit < stop.SinceLatestAction(h).Action {
 		return ""
 	}
 	return say.Fill("The next commit came {time} after {node}’s crash.", Duration(h.Time(commit)-h.Time(f.leaderCrash)), crash.Node)

@@ -5,7 +5,7 @@
 //
 // Read table.go and facts.go. blocked.go has the row for a cluster without a working leader, and requests.go those for requests.
 // circles.go sums up a run that never rests, timing.go and speeds.go say what is too slow, and costs.go and clients.go how long writes took.
-// causes.go has the words for the other faults, repairs.go the moves that end them, and tour.go the moves for a healthy cluster.
+// causes.go has the words for the other faults, repairs.go the moves that end them, and suggestions.go the moves for a healthy cluster.
 //
 //	now := situation.Of(situation.Run{History: h, Frame: frame, Requests: requests, Occasion: situation.Quiet})
 package situation

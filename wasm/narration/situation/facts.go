@@ -28,7 +28,7 @@ type Occasion uint8
 const (
 	Lull    Occasion = iota // no news is in sight
 	Quiet                   // nothing will happen by itself, not even a lost election
-	Circles                 // the same thing keeps happening: see stop.Spell
+	Circles                 // the same thing keeps happening: see stop.SinceAction
 )
 
 // facts holds what several rows need.

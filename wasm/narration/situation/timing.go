@@ -82,7 +82,7 @@ func (f *facts) isTooSlow(n *view.Node, peer core.NodeID) bool {
 
 // isEarly reports whether the election timeout is so long that hardly an election can have ended since the reader last acted.
 func (f *facts) isEarly(n *view.Node) bool {
-	elapsed := f.Frame.Now - f.History.Time(stop.SpellOf(f.History).Action)
+	elapsed := f.Frame.Now - f.History.Time(stop.SinceLatestAction(f.History).Action)
 	isSlow := func(id core.NodeID) bool { return f.isTooSlow(n, id) }
 	timeout := f.timeoutOf(n.ID).most
 	isLong := n.ClockSpeed == 0 && timeout >= 1000*core.Millisecond
@@ -129,7 +129,7 @@ func (f *facts) addRoundTrips(s *Situation, n *view.Node, peers []core.NodeID) {
 
 // hasCampaigned reports whether a node is asking for votes, or has done so since the reader last acted.
 func (f *facts) hasCampaigned() bool {
-	return f.nodes(campaigns) != nil || len(f.changesSince(stop.SpellOf(f.History).Action, stop.Campaigns, stop.AsksForPreVotes)) > 0
+	return f.nodes(campaigns) != nil || len(f.changesSince(stop.SinceLatestAction(f.History).Action, stop.Campaigns, stop.AsksForPreVotes)) > 0
 }
 
 // addTimeout gives a candidate's timeout if that varies too little, or if nothing else explains the wait.

@@ -112,7 +112,7 @@ var (
 	byRank = slices.Concat(minor, waves, ballots, headlines)
 )
 
-// Rank says how important a kind is. Of the changes in one stop, the one with the highest rank is the subject.
+// Rank says how important a kind is. Of the changes in one stop, the one with the highest rank is the main change.
 func (k Kind) Rank() int { return slices.Index(byRank, k) }
 
 // IsHeadline reports whether a change of this kind deserves a stop of its own. It waits only for what headlineWaits lists.
@@ -128,7 +128,7 @@ func (k Kind) IsAboutLogs() bool {
 	}, k)
 }
 
-// outranks reports whether a change is a better subject than an earlier one, which may be nil.
+// outranks reports whether a change is more important than an earlier one, which may be nil.
 func (c *Change) outranks(earlier *Change) bool {
 	if earlier == nil {
 		return true

@@ -10,17 +10,17 @@ import (
 	"glassraft/core/view"
 )
 
-// waits reports whether the subject has something to wait for before its stop. Nothing waits for longer than a round trip.
+// waits reports whether the main change has something to wait for before its stop. Nothing waits for longer than a round trip.
 func (f *fold) waits() bool {
 	limit := f.since + f.roundTrip()
 	switch {
 	case f.cluster.Now() > limit, f.hasAdded(IgnoresRule):
 		return false
-	case f.subject.Kind.IsHeadline():
+	case f.mainChange.Kind.IsHeadline():
 		return f.headlineWaits(limit)
-	case f.subject.Kind == IgnoresLate && f.waveWaits(limit):
+	case f.mainChange.Kind == IgnoresLate && f.waveWaits(limit):
 		return true
-	case slices.Contains(minor, f.subject.Kind): // Whatever comes next will tell it, too.
+	case slices.Contains(minor, f.mainChange.Kind): // Whatever comes next will tell it, too.
 		return f.awaitsNode(limit, isWriting) || f.awaitsMessage(limit, f.bringsNews)
 	}
 	return f.waveWaits(limit) && f.waveWaits(f.beforeNextDecision(limit))
@@ -32,7 +32,7 @@ func (f *fold) roundTrip() core.Time {
 
 // headlineWaits lets a node finish what the headline says, and lets a burst share one stop.
 func (f *fold) headlineWaits(limit core.Time) bool {
-	s := f.subject
+	s := f.mainChange
 	beforeArrival := f.since + f.cluster.UsualLink().LatencyMin - 1
 	switch s.Kind {
 	case Campaigns, AsksForPreVotes: // Rivals that can't hear of each other in time go together.
@@ -64,9 +64,9 @@ func (f *fold) headlineWaits(limit core.Time) bool {
 	return false
 }
 
-// waveWaits reports whether another node is about to do what the subject has done, or the subject's node has yet to finish.
+// waveWaits reports whether another node is about to do what the main change has done, or the main change's node has yet to finish.
 func (f *fold) waveWaits(limit core.Time) bool {
-	s := f.subject
+	s := f.mainChange
 	switch s.Kind {
 	case LearnsCommit, Applies, Skips, Reconfigures:
 		return f.awaitsNode(limit, isApplying) || f.awaitsMessage(limit, f.bringsCommit)
@@ -205,7 +205,7 @@ func asksForVote(m *core.Message) bool {
 
 // isPassing reports whether only a new leader's empty entry has moved since the election, and its next step is under way.
 func (f *fold) isPassing() bool {
-	s, steps := f.subject, []Kind{StoresOwn, Accepts, Stores, Commits, LearnsCommit, Applies}
+	s, steps := f.mainChange, []Kind{StoresOwn, Accepts, Stores, Commits, LearnsCommit, Applies}
 	if !slices.Contains(steps, s.Kind) || slices.ContainsFunc(f.cluster.Nodes(), (*core.Node).DiskHangs) {
 		return false
 	}

@@ -13,13 +13,13 @@ import (
 type Model struct {
 	Unfolded bool // where there is little room, the card shows all checks and not only the one that decided
 
-	stretch Stretch
-	basis   basis
-	at      history.EventID // the event for which the fields below were set
-	playing bool            // a playback is on its way through the stretch
-	current int             // the index of the stop that is shown; -1 before the first
-	shown   decided
-	focus   focus // of a step
+	stepStops StepStops
+	basis     basis
+	at        history.EventID // the event for which the fields below were set
+	playing   bool            // a playback is on its way through stepStops
+	current   int             // the index of the stop that is shown; -1 before the first
+	shown     decided
+	focus     focus // of a step
 
 	counts counts
 
@@ -27,7 +27,7 @@ type Model struct {
 	showSource func(rule string) error
 }
 
-// basis is everything that a stretch depends on.
+// basis is everything that stepStops depends on.
 type basis struct {
 	generation int
 	scope      Scope
@@ -40,7 +40,7 @@ func New(session *session.Model, showSource func(rule string) error) Model {
 
 // Shown returns the decision on the card; nil if there is none.
 func (m *Model) Shown() *view.Decision {
-	if m.session.Subject() != nil {
+	if m.session.Description() != nil {
 		return m.counts.card
 	}
 	if scope := m.basis.scope; !m.isCurrent() || scope.NoCard || scope.NoStops {
@@ -55,9 +55,9 @@ func (m *Model) Stops() (stops []Stop, current int) {
 	case !m.isCurrent(), m.basis.scope.NoStops:
 		return nil, -1
 	case m.playing:
-		return m.stretch.Stops[:m.current+1], m.current
+		return m.stepStops.Stops[:m.current+1], m.current
 	}
-	return m.stretch.Stops, m.current
+	return m.stepStops.Stops, m.current
 }
 
 // isCurrent reports whether the session still shows the event for which the card was chosen.
@@ -70,7 +70,7 @@ func (m *Model) currentBasis() basis {
 	if mode, ok := s.Mode().(Scoper); ok {
 		scope = mode.CardScope()
 	}
-	tellsNoEvent := s.IsRunning() || s.Subject() != nil
+	tellsNoEvent := s.IsRunning() || s.Description() != nil
 	if scope.Kind == None || s.Mode().Recording() != nil || scope.Kind == OfEvent && tellsNoEvent {
 		return basis{}
 	}
@@ -79,13 +79,13 @@ func (m *Model) currentBasis() basis {
 
 // Update finds the stops and the card if the run or the scope has changed, and reports whether one of them has.
 func (m *Model) Update() (changed bool, err error) {
-	if changed, err = m.updateStretch(); err != nil {
+	if changed, err = m.updateStepStops(); err != nil {
 		return changed, err
 	}
 	return changed, m.updateCounts()
 }
 
-func (m *Model) updateStretch() (changed bool, err error) {
+func (m *Model) updateStepStops() (changed bool, err error) {
 	now, at, playing := m.currentBasis(), m.session.History().At(), m.session.Mode().PlayingBack()
 	isSamePlace := at == m.at && playing == m.playing
 	if now == m.basis && (isSamePlace || now == basis{}) {
@@ -104,21 +104,21 @@ func (m *Model) updateStretch() (changed bool, err error) {
 // Prepare finds the stops of a step before it plays, and returns their events.
 func (m *Model) Prepare() (events []history.EventID, err error) {
 	err = m.load(m.currentBasis())
-	for _, stop := range m.stretch.Stops {
+	for _, stop := range m.stepStops.Stops {
 		events = append(events, stop.Event)
 	}
 	return events, err
 }
 
-// load sets the stretch, if its basis has changed.
+// load sets stepStops, if its basis has changed.
 func (m *Model) load(now basis) (err error) {
 	switch {
 	case now == m.basis:
 		return nil
 	case now.scope.Kind == None, now.scope.Kind == OfEvent:
-		m.stretch = Stretch{}
+		m.stepStops = StepStops{}
 	default:
-		m.stretch, err = Find(m.session.History(), now.scope, m.session.Moments())
+		m.stepStops, err = Find(m.session.History(), now.scope, m.session.Moments())
 	}
 	m.basis, m.at = now, noEvent
 	return err
@@ -130,7 +130,7 @@ const noEvent history.EventID = -1
 // findCurrent returns the index of the newest stop that has happened, or -1.
 func (m *Model) findCurrent() int {
 	h := m.session.History()
-	for i, stop := range slices.Backward(m.stretch.Stops) {
+	for i, stop := range slices.Backward(m.stepStops.Stops) {
 		if h.Depth(stop.Event) <= h.Depth(m.at) {
 			return i
 		}
@@ -152,7 +152,7 @@ func (m *Model) findShown() decided {
 
 // goToStop takes the picture to the stop with an index.
 func (m *Model) goToStop(index int) error {
-	stops := m.stretch.Stops
+	stops := m.stepStops.Stops
 	switch {
 	case index < 0 || index >= len(stops):
 		return action.ErrGone
@@ -173,12 +173,12 @@ var sourceRules = map[view.CheckKind]string{
 
 // isByLibrary reports whether there is a card, and etcd/raft made its decision. The library knows nothing of sessions.
 func (m *Model) isByLibrary() bool {
-	isOpenCount := m.Subject() != nil && m.Subject().Decision == nil // No line has decided yet.
+	isOpenCount := m.Description() != nil && m.Description().Decision == nil // No line has decided yet.
 	return m.Shown() != nil && m.Shown().Kind != view.DecideApply && !isOpenCount
 }
 
 func (m *Model) openSource() error {
-	if err := m.showSource(sourceRules[m.Shown().Decider().Kind]); err != nil || m.session.Subject() != nil {
+	if err := m.showSource(sourceRules[m.Shown().Decider().Kind]); err != nil || m.session.Description() != nil {
 		return err
 	}
 	return m.session.ExplainEarlier(m.shown.event) // Opening the tab has gone back to the current event's explanation.
@@ -189,7 +189,7 @@ func (m *Model) Actions(hasSource func() bool) []action.Action {
 	return []action.Action{
 		{
 			ID: action.GoToStop, Help: "Show this moment",
-			Enabled: func() bool { return len(m.stretch.Stops) > 0 },
+			Enabled: func() bool { return len(m.stepStops.Stops) > 0 },
 			Do:      action.IntArg(m.goToStop),
 		},
 		{

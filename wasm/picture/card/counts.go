@@ -16,7 +16,7 @@ import (
 // This file finds the card of a stop, and the counts that the picture draws as bands. A band and its card are the same value, so
 // they can't disagree.
 
-// counts holds the card of the subject and the bands, for one frame.
+// counts holds the card of the description and the bands, for one frame.
 type counts struct {
 	card  *view.Decision
 	bands []*view.Decision
@@ -27,11 +27,11 @@ type counts struct {
 
 // countsBasis is everything that the counts depend on.
 type countsBasis struct {
-	frame   *view.Frame
-	subject *narration.Subject
-	shown   *view.Decision
-	count   narration.Count // of a lesson's focus
-	isFast  bool
+	frame       *view.Frame
+	description *narration.Description
+	shown       *view.Decision
+	count       narration.Count // of a lesson's focus
+	isFast      bool
 }
 
 // keptCount caches the last decided count of the newer of two leaders.
@@ -40,15 +40,15 @@ type keptCount struct {
 	count *view.Decision
 }
 
-// Subject returns the stop that the left column tells, or nil.
-func (m *Model) Subject() *narration.Subject { return m.session.Subject() }
+// Description returns the description that the left column shows, or nil.
+func (m *Model) Description() *narration.Description { return m.session.Description() }
 
-// Marks returns what the subject points at, while the picture stands at its stop. Otherwise it returns nil.
+// Marks returns what the description points at, while the picture stands at its stop. Otherwise it returns nil.
 func (m *Model) Marks() *narration.Marks {
 	if !m.session.IsAtStop() {
 		return nil
 	}
-	return &m.Subject().Marks
+	return &m.Description().Marks
 }
 
 // Counts returns the counts to draw as bands: the one that the card or the stop is about, and at most one by a rival node.
@@ -62,7 +62,7 @@ func (m *Model) Counts() []*view.Decision {
 // Rival returns the second card of a split vote, or nil.
 func (m *Model) Rival() *view.Decision {
 	c := &m.counts
-	isSplit := m.Subject() != nil && m.Subject().IsSplit && c.card != nil
+	isSplit := m.Description() != nil && m.Description().IsSplit && c.card != nil
 	if isSplit && len(c.bands) == 2 && c.bands[1].Kind == view.DecideElection {
 		return c.bands[1]
 	}
@@ -77,10 +77,10 @@ func (m *Model) updateCounts() error {
 	case isStep:
 		now.shown, now.count = m.shown.Decision, m.focus.count
 	case s.Situation() != nil: // It replaces the card.
-	case s.Subject() == nil:
+	case s.Description() == nil:
 		now.shown = m.Shown()
-	case s.IsSubjectCurrent():
-		now.subject = s.Subject()
+	case s.IsDescriptionCurrent():
+		now.description = s.Description()
 	}
 	if now == c.of {
 		return nil
@@ -91,7 +91,7 @@ func (m *Model) updateCounts() error {
 		return nil
 	}
 	own, side := now.shown, core.NodeID(0)
-	if told := now.subject; told != nil {
+	if told := now.description; told != nil {
 		open := was.reuse(told.Count.In(s.Frame))
 		c.card, own, side = cmp.Or(told.Decision, open), cmp.Or(open, told.Decision), told.Count.Node
 		if isCount(c.card) {
@@ -109,7 +109,7 @@ func (m *Model) updateCounts() error {
 	return m.addRivals(side, was)
 }
 
-// addRivals fills the bands with the counts of other nodes than the subject's, the latest term first.
+// addRivals fills the bands with the counts of other nodes than the description's, the latest term first.
 func (m *Model) addRivals(side core.NodeID, was counts) error {
 	const bandsMax = 2
 	c, f := &m.counts, m.session.Frame

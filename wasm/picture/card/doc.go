@@ -15,10 +15,10 @@
 //
 // The card is about:
 //
-//   - in free play, the subject of the latest stop, or the current event if the user steps by events.
+//   - in free play, the description of the latest stop, or the current event if the user steps by events.
 //   - in a lesson, the step's newest stop that has one. A step without events keeps the card and the stops. The command "card" asks
 //     for a node's newest decision, however long ago it was.
-//   - in a challenge, the subject of the move's current stop.
+//   - in a challenge, the description of the move's current stop.
 //
 // A lesson's card is shown only while its node's role, term, vote, log and voters are as the decision left them. Afterwards, a stop
 // shows the card that was asked for.

@@ -17,9 +17,9 @@ type focus struct {
 }
 
 // focusOfStop returns the focus of a stop. Unlike free play, a lesson shows a voter's or a follower's checks while the count is open.
-func focusOfStop(told *narration.Subject) focus {
+func focusOfStop(told *narration.Description) focus {
 	f := focus{card: decided{Decision: told.Decision, event: told.Event}, count: told.Count, marks: told.Marks, progress: told.Progress}
-	agrees := slices.Contains([]stop.Kind{stop.Votes, stop.PreVotes, stop.Accepts, stop.Stores}, told.Stop.Subject.Kind)
+	agrees := slices.Contains([]stop.Kind{stop.Votes, stop.PreVotes, stop.Accepts, stop.Stores}, told.Stop.MainChange.Kind)
 	if f.card.Decision == nil && agrees {
 		f.card.Decision = told.Moment.Decide()
 	}
@@ -55,11 +55,11 @@ func (f *focus) cardIn(frame *view.Frame) decided {
 
 // findFocus returns the focus of a step. At its end, that is the card that the lesson asks for, or else the newest stop that has a card.
 func (m *Model) findFocus() focus {
-	scope, stops := m.basis.scope, m.stretch.Stops[:m.current+1]
+	scope, stops := m.basis.scope, m.stepStops.Stops[:m.current+1]
 	isAtEnd := m.at == scope.To
 	switch {
 	case isAtEnd && scope.Node != 0:
-		return m.stretch.chosen
+		return m.stepStops.chosen
 	case len(stops) == 0:
 		return focus{}
 	case isAtEnd && !scope.NoCard:
@@ -78,7 +78,7 @@ func (m *Model) StepMarks() *narration.Marks {
 	if !m.isCurrent() || scope.Kind != OfStep {
 		return nil
 	}
-	isAtStop := m.current >= 0 && m.stretch.Stops[m.current].Event == m.at
+	isAtStop := m.current >= 0 && m.stepStops.Stops[m.current].Event == m.at
 	isPast := m.focus.card.Decision != nil && m.shown.Decision == nil
 	isAtEnd := m.at == scope.To
 	isSuppressed := isAtEnd && scope.NoMarks

@@ -12,7 +12,7 @@ import (
 // This file has what only a challenge's move needs.
 
 // completeMove gives a move without stops the decision in its first event, which may still raise a count.
-func (s *Stretch) completeMove(h *history.History, scope Scope, moments *narration.Moments) error {
+func (s *StepStops) completeMove(h *history.History, scope Scope, moments *narration.Moments) error {
 	if len(s.Stops) > 0 || scope.From == scope.To {
 		return nil
 	}
@@ -30,11 +30,11 @@ func (s *Stretch) completeMove(h *history.History, scope Scope, moments *narrati
 // cardOfMove returns the card at the current stop of a move.
 func (m *Model) cardOfMove() decided {
 	if m.current < 0 {
-		return m.stretch.chosen.card
+		return m.stepStops.chosen.card
 	}
-	told := m.stretch.Stops[m.current].told
-	if kind := told.Stop.Subject.Kind; m.current > 0 && (kind == stop.Loses || kind == stop.LacksVotes) {
-		if before := m.stretch.Stops[m.current-1].told; before.Stop.Subject.Kind == stop.RefusesVote {
+	told := m.stepStops.Stops[m.current].told
+	if kind := told.Stop.MainChange.Kind; m.current > 0 && (kind == stop.Loses || kind == stop.LacksVotes) {
+		if before := m.stepStops.Stops[m.current-1].told; before.Stop.MainChange.Kind == stop.RefusesVote {
 			told = before // A lost election only counts the refusals, which say why.
 		}
 	}

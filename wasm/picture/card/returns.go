@@ -34,7 +34,7 @@ func (m *Model) Return(n *view.Node) say.Text {
 		return ""
 	}
 	var tag say.Text
-	for _, id := range m.stretch.returns {
+	for _, id := range m.stepStops.returns {
 		switch mark := m.session.History().Mark(id); {
 		case mark.Node != n.ID || id > m.at:
 		case mark.Kind == core.KindWipeDisk:

@@ -26,7 +26,7 @@ type ScopeKind uint8
 
 const (
 	None    ScopeKind = iota
-	OfEvent           // the card of the session's subject, or else the current event's decision
+	OfEvent           // the card of the session's description, or else the current event's decision
 	OfStep            // the card that the lesson asks for, or else that of the newest stop that has one
 	OfMove            // the card of the current stop, as in free play
 )

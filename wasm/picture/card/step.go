@@ -14,7 +14,7 @@ import (
 // This file adds to free play's stops what only a lesson's step needs.
 
 // findStep chooses a step's stops, and adds the card that the lesson asks for. It leaves the history anywhere.
-func (s *Stretch) findStep(h *history.History, scope Scope, all []*stop.Stop, moments *narration.Moments) (err error) {
+func (s *StepStops) findStep(h *history.History, scope Scope, all []*stop.Stop, moments *narration.Moments) (err error) {
 	if err := h.Seek(scope.To); err != nil {
 		return err
 	}
@@ -57,8 +57,10 @@ func stopOfCard(all []*stop.Stop, d decided, start history.EventID) *stop.Stop {
 		return nil
 	}
 	s := all[i]
-	isOfNode := func(c *stop.Change) bool { return c.Kind == s.Subject.Kind && c.Node == d.Node && c.Event >= d.event }
-	isSideEffect := s.Subject.Kind == stop.Action || s.Subject.Kind == stop.ReportsFailure
+	isOfNode := func(c *stop.Change) bool {
+		return c.Kind == s.MainChange.Kind && c.Node == d.Node && c.Event >= d.event
+	}
+	isSideEffect := s.MainChange.Kind == stop.Action || s.MainChange.Kind == stop.ReportsFailure
 	if isSideEffect || s.Event != d.event && !slices.ContainsFunc(s.Changes(), isOfNode) {
 		return nil
 	}
@@ -70,8 +72,8 @@ func keepNews(h *history.History, all []*stop.Stop, kept *stop.Stop) (news []*st
 	outcomes := []stop.Kind{stop.Answers, stop.Finding, stop.Broken}
 	spreadingCommit := []stop.Kind{stop.LearnsCommit, stop.Applies, stop.Reconfigures}
 	for i, s := range all {
-		followsOutcome := len(news) > 0 && slices.Contains(outcomes, news[len(news)-1].Subject.Kind)
-		isAftermath := followsOutcome && slices.Contains(spreadingCommit, s.Subject.Kind)
+		followsOutcome := len(news) > 0 && slices.Contains(outcomes, news[len(news)-1].MainChange.Kind)
+		isAftermath := followsOutcome && slices.Contains(spreadingCommit, s.MainChange.Kind)
 		isUndone := i+1 < len(all) && isReboot(h.Mark(s.Event), h.Mark(all[i+1].Event))
 		if s == kept || !isAftermath && !isUndone && !spreadsEmptyEntry(s) {
 			news = append(news, s)
@@ -92,23 +94,23 @@ func isReboot(event, next history.Mark) bool {
 func spreadsEmptyEntry(s *stop.Stop) bool {
 	routine := []stop.Kind{stop.StoresOwn, stop.Accepts, stop.Stores, stop.Commits, stop.LearnsCommit, stop.Applies}
 	isNews := func(c *stop.Change) bool {
-		return c.Kind == s.Subject.Kind && (c.First < c.Last || len(c.Entry.GetData()) > 0)
+		return c.Kind == s.MainChange.Kind && (c.First < c.Last || len(c.Entry.GetData()) > 0)
 	}
-	return slices.Contains(routine, s.Subject.Kind) && !slices.ContainsFunc(s.Changes(), isNews)
+	return slices.Contains(routine, s.MainChange.Kind) && !slices.ContainsFunc(s.Changes(), isNews)
 }
 
 // endAtCard drops the stops after a step's card, because the step is about that. Only violations stay, and its own faults and repairs.
 func endAtCard(h *history.History, scope Scope, all []*stop.Stop, d decided, ofCard *stop.Stop) []*stop.Stop {
 	return slices.DeleteFunc(all, func(s *stop.Stop) bool {
-		isIntervention := s.Subject.Kind == stop.Action && !isPreparation(h, s)
-		matters := s.Subject.Kind == stop.Broken || isIntervention && !scope.LooksBack
+		isIntervention := s.MainChange.Kind == stop.Action && !isPreparation(h, s)
+		matters := s.MainChange.Kind == stop.Broken || isIntervention && !scope.LooksBack
 		return s.Event >= d.event && s != ofCard && !matters
 	})
 }
 
 // addCard makes a decision the step's card, and gives it to its stop. It gets a stop of its own if it has none, unless it is an
 // earlier step's decision that the reader can see anyway.
-func (s *Stretch) addCard(d decided, ofCard *stop.Stop, start history.EventID) {
+func (s *StepStops) addCard(d decided, ofCard *stop.Stop, start history.EventID) {
 	if d.Decision == nil {
 		return
 	}
@@ -131,7 +133,7 @@ func (s *Stretch) addCard(d decided, ofCard *stop.Stop, start history.EventID) {
 }
 
 // HasAskedCard reports whether the run has the decision that the lesson asks for.
-func (s *Stretch) HasAskedCard() bool { return s.chosen.card.Decision != nil }
+func (s *StepStops) HasAskedCard() bool { return s.chosen.card.Decision != nil }
 
 // IsCardPast reports whether that decision's node has changed by the end, so that only its stop shows the card.
-func (s *Stretch) IsCardPast() bool { return s.HasAskedCard() && !s.chosen.card.standsIn(s.end) }
+func (s *StepStops) IsCardPast() bool { return s.HasAskedCard() && !s.chosen.card.standsIn(s.end) }

@@ -23,12 +23,12 @@ type Stop struct {
 	Event    history.EventID
 	IsChosen bool // it has the card that the lesson asks for
 
-	told  *narration.Subject // nil for a stop that a lesson has added
+	told  *narration.Description // nil for a stop that a lesson has added
 	focus focus
 }
 
-// Stretch holds the stops and the card of a step or a move. It is immutable.
-type Stretch struct {
+// StepStops holds the stops and the card of a step or a move. It is immutable.
+type StepStops struct {
 	Stops []Stop // the oldest first
 
 	chosen  focus // the card that the lesson asks for; of a move without stops, that of its first event
@@ -36,10 +36,10 @@ type Stretch struct {
 	returns []history.EventID // see findReturns
 }
 
-// Find returns the stretch of a step or a move. It moves the history, and moves it back.
-func Find(h *history.History, scope Scope, moments *narration.Moments) (s Stretch, err error) {
+// Find returns the stops and the card of a step or a move. It moves the history, and moves it back.
+func Find(h *history.History, scope Scope, moments *narration.Moments) (s StepStops, err error) {
 	all := slices.DeleteFunc(stop.Between(h, scope.start(h), scope.To), func(s *stop.Stop) bool {
-		return !scope.WithLogs && s.Subject.Kind.IsAboutLogs()
+		return !scope.WithLogs && s.MainChange.Kind.IsAboutLogs()
 	})
 	if scope.Kind == OfStep {
 		at := h.At()
@@ -70,10 +70,10 @@ func rankOf(h *history.History, s *stop.Stop, isKept bool) int {
 	switch {
 	case isKept:
 		return stop.Broken.Rank() + 1
-	case isPreparation(h, s), isAutomaticLeave(s.Subject):
+	case isPreparation(h, s), isAutomaticLeave(s.MainChange):
 		return stop.Aside.Rank()
 	}
-	return s.Subject.Kind.Rank()
+	return s.MainChange.Kind.Rank()
 }
 
 // rank is like rankOf. The stops that a lesson has added, or that have its card, matter most.
@@ -85,7 +85,7 @@ func (s *Stop) rank(h *history.History) int {
 }
 
 // IsAction reports whether a stop tells of a fault, a repair or a command.
-func (s *Stop) IsAction() bool { return s.told != nil && s.told.Stop.Subject.Kind == stop.Action }
+func (s *Stop) IsAction() bool { return s.told != nil && s.told.Stop.MainChange.Kind == stop.Action }
 
 // Timing returns the sentence with the milliseconds that decided, or "" unless a stop is about a timeout or a lease.
 func (s *Stop) Timing() say.Text {
@@ -104,10 +104,10 @@ func tell(h *history.History, all []*stop.Stop, moments *narration.Moments) (sto
 		}
 		cause := cmp.Or(told.Timing, told.Sentence) // A caption has one line, and is hidden if it needs more.
 		s := Stop{Label: told.Headline, Cause: cause, Event: at.Event, told: told, focus: focusOfStop(told)}
-		if at.Subject.Kind != stop.Action {
-			s.Term = at.Subject.Term
-		} else if h.Mark(at.Subject.Event).Kind == core.KindSetLink { // The headline alone doesn't say for better or worse.
-			s.Label, s.Cause = say.Join("{name}: {value}", s.Label, at.Subject.Item.Cause), ""
+		if at.MainChange.Kind != stop.Action {
+			s.Term = at.MainChange.Term
+		} else if h.Mark(at.MainChange.Event).Kind == core.KindSetLink { // The headline alone doesn't say for better or worse.
+			s.Label, s.Cause = say.Join("{name}: {value}", s.Label, at.MainChange.Item.Cause), ""
 		}
 		stops = append(stops, s)
 	}
@@ -117,7 +117,7 @@ func tell(h *history.History, all []*stop.Stop, moments *narration.Moments) (sto
 // isPreparation reports whether a stop is an action with which scripts mostly prepare what they are about.
 func isPreparation(h *history.History, s *stop.Stop) bool {
 	small := []core.EventKind{core.KindDrop, core.KindSetTimeout, core.KindSetLink}
-	return s.Subject.Kind == stop.Action && slices.Contains(small, h.Mark(s.Subject.Event).Kind)
+	return s.MainChange.Kind == stop.Action && slices.Contains(small, h.Mark(s.MainChange.Event).Kind)
 }
 
 // isAutomaticLeave reports whether a leader is leaving a joint configuration by itself. That must not displace the change that began it.

@@ -28,7 +28,7 @@ const (
 
 // FocusOf returns the focus of the current moment.
 func FocusOf(s *session.Model, cards *card.Model) Focus {
-	if told := s.Subject(); told != nil {
+	if told := s.Description(); told != nil {
 		return focusOfStop(s, told.Stop)
 	}
 	since := s.Frame.Event - 1
@@ -49,10 +49,10 @@ func FocusOf(s *session.Model, cards *card.Model) Focus {
 }
 
 func focusOfStop(s *session.Model, at *stop.Stop) Focus {
-	if !s.IsSubjectCurrent() {
+	if !s.IsDescriptionCurrent() {
 		return Focus{}
 	}
-	status, exists := s.Checks().StatusOf(requestOf(s, at.Subject))
+	status, exists := s.Checks().StatusOf(requestOf(s, at.MainChange))
 	switch {
 	case !exists, !s.IsAtStop():
 		return Focus{Status: status}

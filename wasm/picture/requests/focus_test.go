@@ -25,6 +25,6 @@ deliver-msgs 1
 	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Load("glassraft 1\n"+pagetest.Three+twoReads))
 	pagetest.Press(t, m, action.Next)
-	require.Equal(t, "S1 confirms the read", m.Session.Subject().Headline)
+	require.Equal(t, "S1 confirms the read", m.Session.Description().Headline)
 	require.Equal(t, "x", requests.FocusOf(&m.Session, &m.Cards).Request)
 }

@@ -215,7 +215,7 @@ func (a *audit) checkRow(n *view.Node) {
 			a.claim("skipped", skipped && isIdle, e)
 		}
 	}
-	for _, e := range a.page.Table.Trace(n.ID).Entries {
+	for _, e := range a.page.Table.RecentLoss(n.ID).Entries {
 		isBack := table.TermAt(&n.Log, e.ID.Index) == e.ID.Term && e.ID.Index > n.Log.Compacted.Index
 		if !isBack { // A committed entry can only be missing if the node doesn't know of its commit.
 			a.claim("deleted", !a.committed[e.ID] || e.ID.Index > n.Commit, e)

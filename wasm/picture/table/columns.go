@@ -121,8 +121,8 @@ func Conflict(log, other *view.Log) core.Index {
 
 // IndexesOfLatestStop returns the highest index that the latest stop is about, if it is about the logs.
 func IndexesOfLatestStop(h *history.History) []core.Index {
-	if s := stop.Latest(h, h.At()); s != nil && s.Subject.Kind.IsAboutLogs() {
-		return []core.Index{s.Subject.Last}
+	if s := stop.Latest(h, h.At()); s != nil && s.MainChange.Kind.IsAboutLogs() {
+		return []core.Index{s.MainChange.Last}
 	}
 	return nil
 }

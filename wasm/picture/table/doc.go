@@ -8,7 +8,7 @@
 // lesson or a challenge keeps one arrangement for all its steps, and shows the disks if it loses an unsaved value or replaces a disk.
 //
 // Read table.go, then need.go and survey.go (what a whole lesson needs), layout.go and rows.go (the sizes), grid.go and fit.go (the
-// widths of the columns) and traces.go. storage.go and tags.go are for the view Storage.
+// widths of the columns) and losses.go. storage.go and tags.go are for the view Storage.
 //
 //	var s table.Survey
 //	s.Add(frame) // for each frame of a lesson

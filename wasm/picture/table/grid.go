@@ -75,7 +75,7 @@ func (g Grid) Middle(index core.Index) float64 {
 }
 
 // Grid returns the columns of the current frame. One stays full: the selected one, or else the subject's first, or else the newest.
-// The rest of the subject, the newest, each log's first conflict and the first trace keep their digits. There must be a Layout.
+// The rest of the subject, the newest, each log's first conflict and the first lost entry keep their digits. There must be a Layout.
 func (m *Model) Grid(subject []core.Index) Grid {
 	l, frame, selected := m.Layout(), WithRaftLogs(m.session.Frame), m.panels.Selection.Index
 	f := fitter{
@@ -116,10 +116,10 @@ func (m *Model) Grid(subject []core.Index) Grid {
 	return f.place(f.fit(numbers(wanted), numbers(subject))) // A lesson's text may quote their writes.
 }
 
-// lostRange returns the lowest and the highest index that have a trace, or zeros.
+// lostRange returns the lowest and the highest index of the lost entries, or zeros.
 func (m *Model) lostRange() (lost Column) {
 	for i := range m.session.Frame.Nodes {
-		for _, e := range m.Trace(core.NodeID(i + 1)).Entries {
+		for _, e := range m.RecentLoss(core.NodeID(i + 1)).Entries {
 			if lost.First == 0 || e.ID.Index < lost.First {
 				lost.First = e.ID.Index
 			}

@@ -11,11 +11,11 @@ type Need struct {
 	widest  float64                // of an open run: see widestEarlyWrite
 	state   float64                // the width of the state machines' values
 
-	writes   bool // some entries are not empty
-	sessions bool
-	disks    bool // an unsaved value is lost, or a disk is replaced
-	traces   bool // entries are destroyed
-	lids     bool // a snapshot covers entries that the log still has
+	writes      bool // some entries are not empty
+	sessions    bool
+	disks       bool // an unsaved value is lost, or a disk is replaced
+	lostEntries bool // entries are destroyed
+	lids        bool // a snapshot covers entries that the log still has
 
 	long   bool // there are more than fewEntries
 	slim   bool // columns have no spare room
@@ -41,15 +41,15 @@ func openNeed(nodes int, width float64, sessions, afar bool) Need {
 		count = min(count, 4)
 	}
 	n := Need{
-		nodes:    nodes,
-		columns:  Columns{Count: core.Index(max(count, 4))},
-		state:    stateWidthOpen,
-		writes:   true,
-		sessions: sessions && nodes <= fewNodes,
-		traces:   true,
-		lids:     nodes <= fewNodes,
-		open:     true,
-		thin:     nodes > someNodes,
+		nodes:       nodes,
+		columns:     Columns{Count: core.Index(max(count, 4))},
+		state:       stateWidthOpen,
+		writes:      true,
+		sessions:    sessions && nodes <= fewNodes,
+		lostEntries: true,
+		lids:        nodes <= fewNodes,
+		open:        true,
+		thin:        nodes > someNodes,
 	}
 	if n.sessions {
 		n.state = wideState

@@ -71,7 +71,7 @@ func (s *Survey) addLoss(was, is *view.Node) {
 	losesUnsaved := crashed && (was.Term != is.Term || was.Vote != is.Vote || slices.ContainsFunc(loss.Entries, isUnsaved))
 	losesSaved := loss.Disk != (Ballot{}) || !was.Up && len(loss.Entries) > 0
 	s.need.disks = s.need.disks || losesUnsaved || losesSaved
-	s.need.traces = s.need.traces || is.Up && len(loss.Entries) > 0
+	s.need.lostEntries = s.need.lostEntries || is.Up && len(loss.Entries) > 0
 }
 
 // Allow makes room for what may follow the latest frame, if such events can happen in any order.
@@ -101,7 +101,7 @@ func (s *Survey) Allow(events []core.Event) {
 	}
 	differs := slices.ContainsFunc(s.frame.Nodes, func(n view.Node) bool { return n.Up && n.Vote != n.Saved.Vote })
 	s.need.disks = s.need.disks || crashes && (delaysWrites || differs)
-	s.need.traces = true
+	s.need.lostEntries = true
 	const elections = 2 // Each adds an empty entry.
 	for range elections + min(len(added), 1) {
 		s.last++

@@ -15,12 +15,12 @@ func (m *Model) Tags() (all [core.NodesMax + 1]Tags) {
 	if m.session.IsPlayingFast() {
 		return all
 	}
-	work, subject := m.session.Work()
+	work, mainChange := m.session.Work()
 	for _, n := range m.session.History().Cluster().Nodes() {
 		work = append(work, stop.PendingWork(n)...)
 	}
 	for _, w := range mergeRanges(work) {
-		isRoutine := w.Kind == stop.SavedCommit && m.session.Subject() != nil // It would double the tags of most stops.
+		isRoutine := w.Kind == stop.SavedCommit && m.session.Description() != nil // It would double the tags of most stops.
 		if isRoutine || !m.session.Frame.Nodes[w.Node-1].Up {
 			continue
 		}
@@ -28,7 +28,7 @@ func (m *Model) Tags() (all [core.NodesMax + 1]Tags) {
 		if w.Kind.IsOnDisk() {
 			tag = &all[w.Node].Disk
 		}
-		if *tag == nil || importance(w, subject) >= importance(**tag, subject) {
+		if *tag == nil || importance(w, mainChange) >= importance(**tag, mainChange) {
 			*tag = &w
 		}
 	}
@@ -36,12 +36,12 @@ func (m *Model) Tags() (all [core.NodesMax + 1]Tags) {
 }
 
 // importance ranks what the headline is about first, then pending work, and then the rest. Within those, it goes by kind.
-func importance(w stop.Work, subject *stop.Change) int {
+func importance(w stop.Work, mainChange *stop.Change) int {
 	const tier = 100
 	switch {
-	case subject.IsAbout(w):
+	case mainChange.IsAbout(w):
 		return 2*tier + int(w.Kind)
-	case w.IsPending && subject != nil:
+	case w.IsPending && mainChange != nil:
 		return tier + int(w.Kind)
 	case w.IsPending: // A single event is its own headline.
 		return int(w.Kind) - tier

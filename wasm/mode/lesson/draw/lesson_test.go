@@ -130,7 +130,7 @@ func TestAWrongAnswerIsExplainedWithTheVerdict(t *testing.T) {
 	m := scenetest.WithScript(t, "glassraft 1\nadd-nodes 1 voters=(1)\nask Who leads?\n  - S2\n    why There is no S2.\n  - nobody\n    why Be patient.\n  + S1\n"+
 		"run until leader = S1\nsay S1.\n")
 	require.NoError(t, m.Update(app.Act{ID: action.LessonAnswer, Arg: "0"}))
-	require.Contains(t, m.Lessons.Notes(m.Cards.Subject()).Notes, "Be patient.")
+	require.Contains(t, m.Lessons.Notes(m.Cards.Description()).Notes, "Be patient.")
 	for _, id := range []action.ID{action.LessonNext, action.LessonNext} {
 		require.NotContains(t, scenetest.Words(m, "lesson."), "There is no S2.")
 		require.NoError(t, m.Update(app.Act{ID: id}))

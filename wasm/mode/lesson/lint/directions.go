@@ -34,12 +34,12 @@ func checkDirections(file *script.File) (f findings) {
 // checkCard adds only notes, because released lessons may have such lines.
 func (f *findings) checkCard(p *player.Model, asked script.Card, line int) {
 	var text string
-	switch stretch, err := card.Find(p.History(), p.CardScope(), new(narration.Moments)); {
+	switch stepStops, err := card.Find(p.History(), p.CardScope(), new(narration.Moments)); {
 	case err != nil:
 		return
-	case !stretch.HasAskedCard():
+	case !stepStops.HasAskedCard():
 		text = fmt.Sprintf("%v has made no such decision so far, so the step has no card; name another node or kind", asked.Node)
-	case stretch.IsCardPast():
+	case stepStops.IsCardPast():
 		text = fmt.Sprintf("%v has changed since this decision, so only its stop shows the card; "+
 			"to show it with the text, end the step right after the decision", asked.Node)
 	default:

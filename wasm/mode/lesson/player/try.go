@@ -146,9 +146,9 @@ func (p *Model) PlayOption(index int) error {
 	maps.Copy(tried, p.tried) // Copy on write: copies of the player share the old map.
 	tried[p.option], p.tried = result, tried
 
-	stretch, err := card.Find(h, p.CardScope(), new(narration.Moments))
+	stepStops, err := card.Find(h, p.CardScope(), new(narration.Moments))
 	result.label = try.Options[index].Outcome
-	if stops := stretch.Stops; result.label == "" && len(stops) > 0 {
+	if stops := stepStops.Stops; result.label == "" && len(stops) > 0 {
 		result.label = stops[len(stops)-1].Label
 	}
 	tried[p.option] = result

@@ -67,7 +67,7 @@ func (m Model) steps() []*stop.Stop {
 	if len(stops) > 0 {
 		end = h.Depth(stops[len(stops)-1].Event)
 	}
-	if s := cmp.Or(stop.Unfinished(h, h.At()), stop.Latest(h, h.At())); s != nil && h.Depth(s.Subject.Event) > end {
+	if s := cmp.Or(stop.Unfinished(h, h.At()), stop.Latest(h, h.At())); s != nil && h.Depth(s.MainChange.Event) > end {
 		stops = append(stops, s)
 	}
 	if m.Session.PreparedEvents() > 0 || len(stops) == 0 {

@@ -100,7 +100,7 @@ func requireStepsOfNext(t *testing.T, m *app.Model) (texts string) {
 		step++
 		pagetest.Act(t, lesson, action.LessonGoTo, fmt.Sprint(step))
 		text := strings.Join(lesson.Lessons.Player().Slide().Paragraphs, " ")
-		require.Contains(t, text, m.Session.Subject().Headline)
+		require.Contains(t, text, m.Session.Description().Headline)
 		if step < lesson.Lessons.Player().Steps() { // The last one goes on to the end of the run.
 			require.Equal(t, m.Session.Frame.Event, lesson.Session.Frame.Event, text)
 		}
@@ -143,7 +143,7 @@ func TestEachStepSaysItsWordsOnceAndShowsItsOwnCard(t *testing.T) {
 			}
 			if shown := m.Cards.Shown(); shown != nil {
 				pagetest.Send(t, run, app.Scrub{Index: m.Session.Frame.Event})
-				require.Equal(t, narration.Title(run.Cards.Subject().Decision), narration.Title(shown), "%s, step %d", name, step+1)
+				require.Equal(t, narration.Title(run.Cards.Description().Decision), narration.Title(shown), "%s, step %d", name, step+1)
 			}
 		}
 	}

@@ -44,7 +44,7 @@ func Card(b *ui.Builder, m *app.Model) {
 			decision:    d,
 			rival:       m.Cards.Rival(),
 			down:        downIn(m.Session.Frame),
-			isCompact:   m.Cards.Subject() != nil && b.Look.Parts.Has(ui.PartHeadline),
+			isCompact:   m.Cards.Description() != nil && b.Look.Parts.Has(ui.PartHeadline),
 			isTitleSaid: isSaid(b, narration.Title(d)),
 			isUnfolded:  m.Cards.Unfolded,
 			hasSource:   ui.IsEnabled(m, action.CardSource),

@@ -151,6 +151,6 @@ func playToRest(t *testing.T, m *app.Model) {
 	for i := 0; m.Session.Playing; i++ {
 		require.Less(t, i, 5000, "it comes to rest")
 		require.NoError(t, m.Session.Animate(50, false, func() bool { return false }))
-		require.NoError(t, m.Session.UpdateSubject())
+		require.NoError(t, m.Session.UpdateDescription())
 	}
 }

@@ -55,8 +55,8 @@ func markedStep(m *app.Model) (step reference.Step, event int) {
 	switch h := s.History(); {
 	case event == 0:
 		return step, 0
-	case s.Subject() != nil:
-		at := s.Subject().Moment
+	case s.Description() != nil:
+		at := s.Description().Moment
 		return reference.StepOf(at.Event, at.Effects, at.Before, at.After), event
 	case s.EarlierStep != nil && s.ExplainedEvent == event:
 		return *s.EarlierStep, event

@@ -126,7 +126,7 @@ func TestAnItemLeadsToTheStopThatTellsIt(t *testing.T) {
 			}
 		}
 		pagetest.Act(t, m, action.GoToStoryItem, strconv.Itoa(event))
-		require.NotNil(t, m.Session.Subject(), text)
-		require.Contains(t, strings.ReplaceAll(m.Session.Subject().Headline, "x = 2", "x=2"), headline)
+		require.NotNil(t, m.Session.Description(), text)
+		require.Contains(t, strings.ReplaceAll(m.Session.Description().Headline, "x = 2", "x=2"), headline)
 	}
 }

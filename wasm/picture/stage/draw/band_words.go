@@ -44,7 +44,7 @@ func (w bandWords) inOneLine() bandWords {
 const entryWordsMax = 14
 
 func wordsOfBand(b *view.Band, form captionForm) (w bandWords) {
-	title, deed := describeDeed(b)
+	title, sentence := describeMembers(b)
 	var verdict say.Text
 	switch {
 	case b.Kind == view.BandStored && b.IsMajority() && !b.Committed:
@@ -64,7 +64,7 @@ func wordsOfBand(b *view.Band, form captionForm) (w bandWords) {
 		lines = append(lines, line)
 	}
 	copy(w.lines[:], append(lines, breakLine(verdict, form)...))
-	w.sentence = ui.WithFullStop(ui.WithDetail(deed, ui.Semicolons(append(counts, verdict)...)))
+	w.sentence = ui.WithFullStop(ui.WithDetail(sentence, ui.Semicolons(append(counts, verdict)...)))
 	return w
 }
 
@@ -83,26 +83,26 @@ func breakLine(text say.Text, form captionForm) []say.Text {
 	return lines
 }
 
-// describeDeed says what a band's members did: in a few words, and as a sentence without its full stop.
-func describeDeed(b *view.Band) (title, deed say.Text) {
+// describeMembers says what a band's members did: in a few words, and as a sentence without its full stop.
+func describeMembers(b *view.Band) (title, sentence say.Text) {
 	members, write := english.List(b.Members), b.Entry.Words()
 	switch {
 	case b.Kind == view.BandHandOver:
 		leader := b.Members[1-slices.Index(b.Members, b.Candidate)]
 		title = say.Fill("{leader} hands over to {node}", leader, b.Candidate)
-		deed = title
+		sentence = title
 	case b.Kind == view.BandVoted:
 		title = say.Fill("voted for {candidate}", b.Candidate)
-		deed = say.Fill("{nodes} voted for {candidate} in term {term}", members, b.Candidate, b.Term)
+		sentence = say.Fill("{nodes} voted for {candidate} in term {term}", members, b.Candidate, b.Term)
 	case b.Entry.Kind == view.KindRequest && ui.LetterCount(write) <= entryWordsMax:
 		// Translators: the caption of a band around the nodes that have written an entry, such as x=5, to disk.
 		title = say.Fill("stored {write}", say.Verbatim(write))
-		deed = say.Fill("{nodes} stored {write} at index {index}", members, say.Verbatim(write), b.Entry.ID.Index)
+		sentence = say.Fill("{nodes} stored {write} at index {index}", members, say.Verbatim(write), b.Entry.ID.Index)
 	default:
 		title = say.Fill("stored index {index}", b.Entry.ID.Index)
-		deed = say.Fill("{nodes} stored the entry from term {term} at index {index}", members, b.Term, b.Entry.ID.Index)
+		sentence = say.Fill("{nodes} stored the entry from term {term} at index {index}", members, b.Term, b.Entry.ID.Index)
 	}
-	return title, deed
+	return title, sentence
 }
 
 // countText says how many of a list of voters are in a band.

@@ -129,7 +129,7 @@ func TestCrashingARemovedLeaderLetsAnotherNodeLead(t *testing.T) {
 	}
 	require.Contains(t, m.Session.Situation().Sentence, "S1 was removed but hasn’t stepped down")
 	pressInBar(t, m, action.Crash)
-	require.Contains(t, m.Cards.Subject().Sentence, "It was removed but still led.")
+	require.Contains(t, m.Cards.Description().Sentence, "It was removed but still led.")
 	require.NoError(t, m.Do("run for 2s"))
 	leader, ok := m.Session.Frame.Leader()
 	require.True(t, ok)
@@ -145,7 +145,7 @@ func TestSplittingTheVoteEndsAtAStopWithTwoCounts(t *testing.T) {
 				m := scenetest.AfterScript(t, script)
 				require.NoError(t, m.Update(app.Act{ID: action.SplitVote}), script)
 				require.NoError(t, m.Update(app.Act{ID: action.Last}), script)
-				require.Equal(t, "The votes are split", m.Cards.Subject().Headline, script)
+				require.Equal(t, "The votes are split", m.Cards.Description().Headline, script)
 				require.Len(t, m.Cards.Counts(), 2, script)
 				require.NotNil(t, m.Cards.Rival(), script)
 			}

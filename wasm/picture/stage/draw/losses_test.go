@@ -68,7 +68,7 @@ func TestAStopTellsWhatWasLostSinceTheStopBefore(t *testing.T) {
 			if !m.Session.IsAtStop() {
 				continue
 			}
-			told := m.Session.Subject()
+			told := m.Session.Description()
 			var happened, needed, links []string
 			for _, e := range h.Events()[done:] {
 				effects, err := replay.Do(e)

@@ -58,7 +58,7 @@ func (c placeChecker) check(m *app.Model, step int) {
 	}
 }
 
-// requireApart checks that the nodes, the entries, the slabs and the traces are inside the picture, and that none covers another.
+// requireApart checks that the nodes, the entries, the slabs and the lost entries are inside the picture, and that none covers another.
 func requireApart(t *testing.T, m *app.Model, s vdom.Scene, where string) {
 	plan, boxes := m.Stage.Plan(), map[string]stage.Box{}
 	for i, at := range plan.Nodes {

@@ -21,7 +21,7 @@ func (c *canvas) chooseProgress() {
 	if !c.Progress {
 		return
 	}
-	if told := m.Cards.Subject(); told != nil && !m.Session.IsPlayingFast() && m.Session.IsSubjectCurrent() {
+	if told := m.Cards.Description(); told != nil && !m.Session.IsPlayingFast() && m.Session.IsDescriptionCurrent() {
 		c.progress = told.Progress
 	} else if m.Table.ShowsProgress() && c.leader != nil {
 		c.progress = m.Cards.StepProgress()
@@ -58,12 +58,12 @@ func (r *row) progressMark(c *canvas) (progressMark, bool) {
 		next:           known.Next,
 		inFlight:       known.Next > known.Match+1 && known.State == "StateReplicate",
 		awaitsSnapshot: known.State == "StateSnapshot",
-		numbered:       (isSubject && !r.hasTraceBelow() || c.numbersAll) && r.hasRoomForNumbers(c),
+		numbered:       (isSubject && !r.hasLostBlockBelow() || c.numbersAll) && r.hasRoomForNumbers(c),
 		faded:          c.progress.Follower != 0 && !isSubject && !c.numbersAll,
 	}
 	if isSubject {
 		p.nextWas = c.progress.NextWas
-	} else if before, has := c.model.Session.Before.Node(c.knower.ID); has && c.model.Cards.Subject() == nil {
+	} else if before, has := c.model.Session.Before.Node(c.knower.ID); has && c.model.Cards.Description() == nil {
 		p.nextWas = narration.ProgressOf(before, r.node.ID).Next
 	}
 	if p.nextWas <= p.next {
@@ -99,14 +99,14 @@ func (r *row) drawProgress(c *canvas) {
 	s.AddNumbers(uint64(p.match), uint64(p.next), uint64(p.nextWas), uint64(c.knower.ID), uint64(c.knower.Term), uint64(r.place))
 	s.AddNumbers(uint64(c.rightEdge()))
 	s.AddBools(p.inFlight, p.awaitsSnapshot, p.numbered, p.faded)
-	r.stampTraces(s)
+	r.stampLostBlocks(s)
 	c.AddGroupWithTextStamp(key, func() {
 		facts := ui.Commas(matchText(p.match), nextText(p.next), ui.When(p.nextWas > 0, nextWasText(p.nextWas)))
 		about := say.Fill("{leader} knows about {follower}: {facts}", c.knower.ID, r.node.ID, facts)
 		c.cell(ui.RootLogMarks, key, "img", about, "class", "known "+ui.TermClass(c.knower.Term)+ui.When(p.faded, " faded"),
 			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.place)*c.Pitch + c.RowHeight() + c.TagRoom()}), "data-testid", key)
 		y := min(5, (c.Pitch-c.RowHeight())/2)
-		if r.hasTraceBelow() {
+		if r.hasLostBlockBelow() {
 			y = -2
 		}
 		match, next := stage.Pixel{X: c.grid.Right(p.match), Y: y}, stage.Pixel{X: c.grid.Middle(p.next), Y: y}
@@ -151,7 +151,7 @@ func (r *row) drawNumbers(c *canvas, parent string, p progressMark) {
 	const gap, step, distanceMax = 6, 4, 140
 	match, next, was := c.grid.Right(p.match), c.grid.Middle(p.next), c.grid.Middle(max(p.nextWas, p.next))
 	line := textLine{{next - gap, was + gap}}
-	for i, t := range r.traces {
+	for i, t := range r.lostBlocks {
 		if i == 0 {
 			t.box.Left -= smallWidth(deletedWord) + gap
 		}

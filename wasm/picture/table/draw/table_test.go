@@ -38,7 +38,7 @@ func logsAfter(t testing.TB, nodes int, commands string) *app.Model {
 	return m
 }
 
-// drawn returns the picture after the end of an update, which finds the traces.
+// drawn returns the picture after the end of an update, which finds the lost entries.
 func drawn(m *app.Model) vdom.Scene {
 	_ = m.Atomically(func() error { return nil })
 	return scene.Draw(m)
@@ -100,17 +100,17 @@ func TestWhatTheTableSays(t *testing.T) {
 		"its retry":                               {3, retry, "log.2.4", "term 1 x+a anna #1 skipped"},
 		"a retry of what only a snapshot has":     {1, retry + "snapshot 1\ncompact 1 4\npropose 1 @anna/1 append x a\nstabilize\n", "log.1.5", "term 1 x+a anna #1 skipped"},
 		"a session in the state machine":          {3, retry, "log.2.values", "x=1a session: anna #1"},
-		"an overwritten entry leaves a trace":     {3, overwrite, "log.1.rest", "x=2 deleted"},
-		"a trace among seven nodes":               {7, overwrite, "log.1.rest", "x=2 deleted"},
-		"a trace among nine nodes":                {9, overwrite, "log.1.rest", "x=2 deleted"},
-		"a trace among many nodes":                {12, overwrite, "log.1.lost.3.strike", ""},
+		"an overwritten entry is shown as lost":   {3, overwrite, "log.1.rest", "x=2 deleted"},
+		"a lost entry among seven nodes":          {7, overwrite, "log.1.rest", "x=2 deleted"},
+		"a lost entry among nine nodes":           {9, overwrite, "log.1.rest", "x=2 deleted"},
+		"a lost entry among many nodes":           {12, overwrite, "log.1.lost.3.strike", ""},
 		"an unsaved entry that a crash has lost":  {3, "propose 1 set x 2\ncrash 1\n", "log.1.lost.3", "x=2"},
 		"a retry after another node's compaction": {3, retry + "snapshot 1\ncompact 1 3\n", "log.2.4", "term 1 x+a anna #1 skipped"},
 		"a retry after its node's compaction":     {3, retry + "snapshot 1\ncompact 1 3\n", "log.1.4", "term 1 x+a anna #1 skipped x=1a"},
 		"a snapshot deletes no committed write":   {3, "partition 3\npropose 1 set y 2\nstabilize\nsnapshot 1\ncompact 1 3\nheal\ntick-heartbeat 1\nstabilize\n", "log.3.lost.2", "-"},
 		"a snapshot deletes a conflicting write":  {3, split + "snapshot 2\ncompact 2 3\nheal\ntick-heartbeat 2\nstabilize\n", "log.1.lost.3", "x=2"},
-		"compaction leaves no trace":              {3, "snapshot 2\ncompact 2 2\n", "log.2.rest", "-"},
-		"a trace goes as the story goes on":       {3, overwrite + "crash 3\nrestart 3\npropose 2 set y 1\nstabilize\n", "log.1.rest", "-"},
+		"compaction loses no entry":               {3, "snapshot 2\ncompact 2 2\n", "log.2.rest", "-"},
+		"a lost entry goes as the story goes on":  {3, overwrite + "crash 3\nrestart 3\npropose 2 set y 1\nstabilize\n", "log.1.rest", "-"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -208,7 +208,7 @@ func TestOnlyStepsMoveTheTable(t *testing.T) {
 	require.False(t, isMoving(m), "after a jump")
 	require.Equal(t, "-", wordsOf(m, "log.1.lost.3"))
 	pagetest.Send(t, m, app.Scrub{Index: overwritten})
-	require.Equal(t, "x=2", wordsOf(m, "log.1.lost.3"), "a jump finds the same trace")
+	require.Equal(t, "x=2", wordsOf(m, "log.1.lost.3"), "a jump finds the same lost entry")
 }
 
 func TestColumnsGlideAfterAStepOrAClickButNotAfterAJump(t *testing.T) {

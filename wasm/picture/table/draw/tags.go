@@ -63,8 +63,8 @@ func (r *row) drawTags(c *canvas) {
 	cell := c.cell(r.key, r.key+".work", "cell", "")
 	below := stage.Box{Top: c.RowHeight() + 2, Right: c.Width, Bottom: c.RowHeight() + c.Below}
 	tags := []*stop.Work{r.tags.Machine, r.tags.Disk}
-	if c.TagWidth == 0 && r.hasTraceBelow() { // The deleted entries leave room for one tag.
-		below.Right, tags = r.traces[0].box.Left-smallWidth(deletedWord)-table.ColumnGap, []*stop.Work{cmp.Or(r.tags.Disk, r.tags.Machine)}
+	if c.TagWidth == 0 && r.hasLostBlockBelow() { // The deleted entries leave room for one tag.
+		below.Right, tags = r.lostBlocks[0].box.Left-smallWidth(deletedWord)-table.ColumnGap, []*stop.Work{cmp.Or(r.tags.Disk, r.tags.Machine)}
 	}
 	for _, w := range tags {
 		if w == nil {

@@ -81,7 +81,7 @@ func Clock(b *ui.Builder, m *app.Model) {
 // EventCounter draws the position in the run: "event 3 of 12". While the column tells a stop, only screen readers get it.
 func EventCounter(b *ui.Builder, m *app.Model) {
 	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
-	class := ui.When(m.Cards.Subject() != nil, "aside")
+	class := ui.When(m.Cards.Description() != nil, "aside")
 	b.AddGroup("clock.event", [3]any{place, class, m.Session.IsRunning()}, func() {
 		b.Text(ui.RootClock, "clock.event", "span", say.Fill("event {event} of {total}", place[0], place[1]), "class", class, "data-testid", "event",
 			"aria-hidden", ui.When(m.Session.IsRunning(), "true"))

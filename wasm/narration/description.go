@@ -12,8 +12,8 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// Subject is a stop as the page tells it. It is immutable.
-type Subject struct {
+// Description holds a stop's headline, sentence, card and marks. It is immutable.
+type Description struct {
 	Stop *stop.Stop
 
 	Topic, Source      say.Text // "The write x=5", and where to read about it; both may be empty
@@ -24,7 +24,7 @@ type Subject struct {
 	Broken             bool       // it tells of a broken guarantee
 
 	Event       history.EventID // the event that decided
-	Cause       *stop.Change    // what the subject carries out, or else the subject itself
+	Cause       *stop.Change    // what the main change carries out, or else the main change itself
 	Moment      *Moment         // that event
 	Explanation view.Explanation
 	Frame       *view.Frame     // at the stop
@@ -32,13 +32,13 @@ type Subject struct {
 
 	Decision *view.Decision // the card; if it is nil, Count is the card
 	Count    Count
-	IsSplit  bool // the rival's count is part of the subject
+	IsSplit  bool // the rival's count is part of the description
 	Marks    Marks
 	Progress Progress
 }
 
 // Count identifies what a leader or a candidate is counting, such as votes or copies; it may not have a majority yet.
-// If Kind is unset, it only identifies the node that the subject is about.
+// If Kind is unset, it only identifies the node that the description is about.
 type Count struct {
 	Node  core.NodeID
 	Term  core.Term // the node's
@@ -59,7 +59,7 @@ type act struct {
 	stop.Change
 	count int
 
-	// These are set only for the acts of the subject's kind.
+	// These are set only for the acts of the main change's kind.
 	cause    *stop.Change // the change in whose event the node decided; it may be the act itself
 	moment   *Moment      // that event
 	decision *view.Decision
@@ -78,20 +78,20 @@ type teller struct {
 	reaches map[core.NodeID]map[core.NodeID]check.Reach // see reach
 }
 
-// Tell returns the subject of a stop on the history's branch. It may move the history, and then moves it back.
-func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
+// Tell returns the description of a stop on the history's branch. It may move the history, and then moves it back.
+func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Description, error) {
 	return TellAfter(h, s.Previous.End(), s, cache)
 }
 
 // TellAfter is like Tell, but names the messages that were lost after the event previous.
-func TellAfter(h *history.History, previous history.EventID, s *stop.Stop, cache *Moments) (*Subject, error) {
+func TellAfter(h *history.History, previous history.EventID, s *stop.Stop, cache *Moments) (*Description, error) {
 	t := &teller{history: h, stop: s, previous: previous}
 	lead := t.mergeChanges()
 	if err := t.loadCauses(lead, cache); err != nil {
 		return nil, err
 	}
 	group, m := t.groupOf(lead), lead.moment
-	told := &Subject{Stop: s, Broken: lead.Kind == stop.Broken, Event: m.id, Cause: lead.cause, Moment: m, Frame: t.frame, Since: t.since()}
+	told := &Description{Stop: s, Broken: lead.Kind == stop.Broken, Event: m.id, Cause: lead.cause, Moment: m, Frame: t.frame, Since: t.since()}
 	told.Explanation = view.Explain(m.Event, m.Effects, m.Before, m.After)
 	told.Topic, told.Source = t.topic(lead)
 	told.Source = cmp.Or(told.Source, told.Explanation.Source)
@@ -120,10 +120,10 @@ func TellAfter(h *history.History, previous history.EventID, s *stop.Stop, cache
 }
 
 // addBallots adds the other votes and refusals of a group's wave to the words, and returns the group with them.
-func (t *teller) addBallots(told *Subject, group []*act) []*act {
+func (t *teller) addBallots(told *Description, group []*act) []*act {
 	lead, others := group[0], t.otherVoters(group)
 	refusers := t.refusersOf(slices.Concat(group, others))
-	if refusers != nil && t.deed(refusers[0]).equals(t.deed(lead)) {
+	if refusers != nil && t.phrase(refusers[0]).equals(t.phrase(lead)) {
 		group, refusers = append(group, refusers...), nil
 		told.Headline = t.headline(group)
 	}
@@ -154,7 +154,7 @@ func (a *act) changesVote() bool {
 }
 
 // addRefusedAppends adds to the headline the refusals that a group would hide, and returns them. They explain the leader's retries.
-func (t *teller) addRefusedAppends(told *Subject, group []*act) (refusals []*act) {
+func (t *teller) addRefusedAppends(told *Description, group []*act) (refusals []*act) {
 	for _, a := range t.acts {
 		isAlike := refusals == nil || a.Peer == refusals[0].Peer
 		if a.Kind == stop.RefusesAppend && isAlike && !slices.Contains(nodesOf(group), a.Node) {
@@ -164,7 +164,7 @@ func (t *teller) addRefusedAppends(told *Subject, group []*act) (refusals []*act
 	switch lead := group[0]; {
 	case refusals == nil, lead.Kind.IsHeadline():
 		return nil
-	case t.deed(lead).equals(t.deed(refusals[0])): // Their logs differ, so the sentence says whom it is about.
+	case t.phrase(lead).equals(t.phrase(refusals[0])): // Their logs differ, so the sentence says whom it is about.
 		told.Headline = t.headline(slices.Concat(group, refusals))
 		told.Sentence = say.Join("{name}: {value}", names(nodesOf(group)), told.Sentence)
 	default:
@@ -174,13 +174,13 @@ func (t *teller) addRefusedAppends(told *Subject, group []*act) (refusals []*act
 }
 
 // TellGivenStart is like Tell, for the stop at which a constructed run has reached its given logs. It marks nothing.
-func TellGivenStart(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
+func TellGivenStart(h *history.History, s *stop.Stop, cache *Moments) (*Description, error) {
 	moments, err := cache.load(h, s.Event)
 	if err != nil {
 		return nil, err
 	}
 	m := moments[s.Event]
-	return &Subject{
+	return &Description{
 		Stop:        s,
 		Topic:       "The start",
 		Headline:    "Nobody leads",
@@ -193,9 +193,9 @@ func TellGivenStart(h *history.History, s *stop.Stop, cache *Moments) (*Subject,
 	}, nil
 }
 
-// WithViolation returns the subject with a broken guarantee in the place of its words. It is for Linearizability, which is judged
+// WithViolation returns the description with a broken guarantee in the place of its words. It is for Linearizability, which is judged
 // only on demand, and so is unknown to the fold.
-func (s Subject) WithViolation(v check.Violation) *Subject {
+func (s Description) WithViolation(v check.Violation) *Description {
 	s.Others = append([]say.Text{s.Sentence}, s.Others...)
 	s.Sentence, s.Broken = say.Fill("{property} is violated: {reason}", v.Property, v.Reason), true
 	return &s
@@ -223,7 +223,7 @@ func (t *teller) mergeChanges() (lead *act) {
 			t.acts = slices.Delete(t.acts, i, i+1)
 		}
 		t.acts = append(t.acts, a)
-		if c == t.stop.Subject {
+		if c == t.stop.MainChange {
 			lead = a
 		}
 	}
@@ -352,7 +352,7 @@ func (t *teller) groupOf(lead *act) []*act {
 }
 
 func (t *teller) isAlike(a, b *act) bool {
-	return t.deed(a).equals(t.deed(b)) && t.reason(a).equals(t.reason(b))
+	return t.phrase(a).equals(t.phrase(b)) && t.reason(a).equals(t.reason(b))
 }
 
 // refusersOf returns the other nodes that have refused the candidate of a group of voters, except for the rivals that it names.
@@ -391,7 +391,7 @@ func (t *teller) describeOthers(told []*act) (lines []say.Text) {
 		if slices.Contains(told, a) || t.isImplied(a) {
 			continue
 		}
-		doesTheSame := func(group []*act) bool { return t.deed(group[0]).equals(t.deed(a)) }
+		doesTheSame := func(group []*act) bool { return t.phrase(group[0]).equals(t.phrase(a)) }
 		if i := slices.IndexFunc(groups, doesTheSame); i >= 0 {
 			groups[i] = append(groups[i], a)
 		} else {

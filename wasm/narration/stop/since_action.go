@@ -10,8 +10,8 @@ import (
 	"glassraft/core/view"
 )
 
-// Spell is the period since the latest action, with what the run has done by itself in it.
-type Spell struct {
+// SinceAction is the period since the latest action, with what the run has done by itself in it.
+type SinceAction struct {
 	Action  history.EventID
 	Deposed int // how many leaders have stepped down
 
@@ -27,11 +27,11 @@ const (
 	stallMin   = 2000 * core.Millisecond
 )
 
-// SpellOf returns the spell up to the history's current event.
-func SpellOf(h *history.History) Spell { return stateAt(h, h.At()).spell }
+// SinceLatestAction returns the period from the latest action up to the history's current event.
+func SinceLatestAction(h *history.History) SinceAction { return stateAt(h, h.At()).sinceAction }
 
-// GoesInCircles reports whether the spell is worth summing up.
-func (s Spell) GoesInCircles(h *history.History) bool {
+// GoesInCircles reports whether the period is worth summing up.
+func (s SinceAction) GoesInCircles(h *history.History) bool {
 	return s.Deposed >= DeposedMin || h.Time(s.LastAttempt)-h.Time(s.FirstAttempt) >= stallMin
 }
 
@@ -45,9 +45,9 @@ func IsAction(kind core.EventKind) bool {
 	return true
 }
 
-// extendSpell adds the current event, whose changes must have been collected.
-func (f *fold) extendSpell() {
-	at, s := f.history.At(), &f.spell
+// extendSinceAction adds the current event, whose changes must have been collected.
+func (f *fold) extendSinceAction() {
+	at, s := f.history.At(), &f.sinceAction
 	mark := f.history.Mark(at)
 	if f.hasAdded(StepsDown) {
 		s.Deposed++
@@ -56,9 +56,9 @@ func (f *fold) extendSpell() {
 	isElection := f.hasAdded(Campaigns) || f.hasAdded(AsksForPreVotes)
 	switch {
 	case IsAction(mark.Kind):
-		*s = Spell{Action: at}
+		*s = SinceAction{Action: at}
 	case mark.Milestones.Has(history.CommitAdvancedInCluster), f.hasAdded(AnswersRead):
-		*s = Spell{Action: s.Action, Deposed: s.Deposed}
+		*s = SinceAction{Action: s.Action, Deposed: s.Deposed}
 	case isRequest, isElection && !slices.ContainsFunc(f.cluster.Nodes(), f.leadsMajority):
 		s.HasRequests = s.HasRequests || isRequest
 		s.FirstAttempt, s.LastAttempt = cmp.Or(s.FirstAttempt, at), at

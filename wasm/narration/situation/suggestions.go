@@ -9,11 +9,11 @@ import (
 	"glassraft/core/view"
 )
 
-// sight is something that the tour shows, from easy to hard.
-type sight uint8
+// suggestion is something to try in a healthy cluster. The constants are ordered from easy to hard.
+type suggestion uint8
 
 const (
-	aWrite sight = iota
+	aWrite suggestion = iota
 	aLeadersCrash
 	aCatchUp
 	aLostMajority
@@ -36,7 +36,7 @@ func (f *facts) recall() past {
 	var isLeader, isDown, hasMissed [core.NodesMax + 1]bool
 	var newestWin history.Mark
 	isWriting, catchUps := false, 0
-	see := func(s sight, happens bool) { p.seen[s] = p.seen[s] || happens }
+	see := func(s suggestion, happens bool) { p.seen[s] = p.seen[s] || happens }
 	for _, event := range f.History.Line()[:f.Frame.Event] {
 		m := f.History.Mark(event)
 		switch m.Kind {
@@ -81,9 +81,9 @@ func (f *facts) recall() past {
 	return p
 }
 
-// nextSight returns the first sight that the run lacks and the cluster can show, and the move that begins it. The table's rows
+// nextSuggestion returns the first suggestion that is possible and hasn't been tried, and the move that begins it. The table's rows
 // lead on from there.
-func (f *facts) nextSight() (sight, Move) {
+func (f *facts) nextSuggestion() (suggestion, Move) {
 	id := f.leader.ID
 	canSpare := func(nodes ...core.NodeID) bool {
 		return f.members.IsQuorum(func(id core.NodeID) bool { return !slices.Contains(nodes, id) })
@@ -107,7 +107,7 @@ func (f *facts) nextSight() (sight, Move) {
 	}
 	for s, m := range moves {
 		if !f.seen[s] && m.Events != nil {
-			return sight(s), m
+			return suggestion(s), m
 		}
 	}
 	return theEnd, f.dueWrite()

@@ -31,7 +31,7 @@ type LostEntry struct {
 }
 
 // lossBetween returns what a node has lost between two frames. Compaction loses nothing. The frames don't show which of the
-// other entries a snapshot includes, so Trace takes those out.
+// other entries a snapshot includes, so RecentLoss takes those out.
 func lossBetween(was, is *view.Node) (loss Loss) {
 	hasCrashed := was.Up && !is.Up
 	if hasCrashed {
@@ -60,35 +60,35 @@ func TermAt(log *view.Log, index core.Index) core.Term {
 	return e.ID.Term
 }
 
-// traces holds the recent losses up to a frame.
-type traces struct {
+// losses holds the recent losses up to a frame.
+type losses struct {
 	frame *view.Frame
 	place history.EventID
 	since int
-	list  []trace // the oldest first; copied on write, because a rollback may restore a model that shares it
+	list  []nodeLoss // the oldest first; copied on write, because a rollback may restore a model that shares it
 }
 
-type trace struct {
+type nodeLoss struct {
 	Loss
 	node  core.NodeID
 	event int
 }
 
-// Trace returns what a node has just lost. Its entries are the newest losses first, without those that its snapshot includes.
-func (m *Model) Trace(id core.NodeID) (all Loss) {
-	if m.traces.frame != m.session.Frame {
+// RecentLoss returns what a node has just lost. Its entries are the newest losses first, without those that its snapshot includes.
+func (m *Model) RecentLoss(id core.NodeID) (all Loss) {
+	if m.losses.frame != m.session.Frame {
 		return all
 	}
-	for _, t := range m.traces.list {
-		if t.node != id {
+	for _, l := range m.losses.list {
+		if l.node != id {
 			continue
 		}
-		all.Entries = slices.Concat(t.Entries, all.Entries)
-		if t.Memory != (Ballot{}) {
-			all.Memory = t.Memory
+		all.Entries = slices.Concat(l.Entries, all.Entries)
+		if l.Memory != (Ballot{}) {
+			all.Memory = l.Memory
 		}
-		if t.Disk != (Ballot{}) {
-			all.Disk = t.Disk
+		if l.Disk != (Ballot{}) {
+			all.Disk = l.Disk
 		}
 	}
 	n, _ := m.session.Frame.Node(id)
@@ -98,43 +98,43 @@ func (m *Model) Trace(id core.NodeID) (all Loss) {
 	return all
 }
 
-// traceEventsMax is the number of events after which a trace disappears even if nothing else has happened.
-const traceEventsMax = 400
+// lossEventsMax is the number of events after which a loss is no longer shown, even if nothing else has happened.
+const lossEventsMax = 400
 
-// findTraces updates the traces, and reports whether they may have changed.
-func (m *Model) findTraces(scope Scope) (changed bool, err error) {
-	run, old := m.session, m.traces
+// findLosses updates the losses, and reports whether they may have changed.
+func (m *Model) findLosses(scope Scope) (changed bool, err error) {
+	run, old := m.session, m.losses
 	if m.ring == nil || run.Mode().Recording() != nil {
-		m.traces = traces{}
+		m.losses = losses{}
 		return len(old.list) > 0, nil
 	}
 	h, since := run.History(), scope.Since
 	if scope.Need == nil {
 		since = m.eventsBeforeStoryItem()
 	}
-	if told := run.Subject(); told != nil {
+	if told := run.Description(); told != nil {
 		since = min(since, h.Depth(told.Since)-1)
 	}
-	since = max(since, run.Frame.Event-traceEventsMax)
+	since = max(since, run.Frame.Event-lossEventsMax)
 	if old.frame == run.Frame && old.since == since {
 		return false, nil
 	}
-	now := traces{frame: run.Frame, place: h.At(), since: since}
+	now := losses{frame: run.Frame, place: h.At(), since: since}
 	if old.frame != nil && old.since <= since && m.followsOn(old) {
-		now.list = slices.DeleteFunc(slices.Clone(old.list), func(t trace) bool { return t.event <= since })
+		now.list = slices.DeleteFunc(slices.Clone(old.list), func(l nodeLoss) bool { return l.event <= since })
 		if since < run.Frame.Event {
 			now.add(old.frame, run.Frame)
 		}
 	} else {
 		err = now.replay(h)
 	}
-	m.traces = now
+	m.losses = now
 	return len(old.list)+len(now.list) > 0, err
 }
 
-// followsOn reports whether the current frame comes right after that of some traces. While the run plays, a few events may lie
+// followsOn reports whether the current frame comes right after the frame of old. While the run plays, a few events may lie
 // between them.
-func (m *Model) followsOn(old traces) bool {
+func (m *Model) followsOn(old losses) bool {
 	h, distance := m.session.History(), m.session.Frame.Event-old.frame.Event
 	if distance < 0 || distance > 1 && !m.session.IsRunning() {
 		return false
@@ -160,7 +160,7 @@ func (m *Model) eventsBeforeStoryItem() int {
 }
 
 // add adds the losses between two frames.
-func (t *traces) add(before, after *view.Frame) {
+func (l *losses) add(before, after *view.Frame) {
 	for i := range min(len(before.Nodes), len(after.Nodes)) {
 		was, is := &before.Nodes[i], &after.Nodes[i]
 		loss := lossBetween(was, is)
@@ -168,7 +168,7 @@ func (t *traces) add(before, after *view.Frame) {
 			loss.Entries = append(loss.Entries, lossBetween(was.WithRaftLog(), is.WithRaftLog()).Entries...)
 		}
 		if len(loss.Entries) > 0 || loss.Memory != (Ballot{}) || loss.Disk != (Ballot{}) {
-			t.list = append(t.list, trace{loss, after.Nodes[i].ID, after.Event})
+			l.list = append(l.list, nodeLoss{loss, after.Nodes[i].ID, after.Event})
 		}
 	}
 }
@@ -185,15 +185,15 @@ func mayBeOverwriting(n *view.Node) bool {
 }
 
 // replay finds the losses by doing again the few events that may have caused one.
-func (t *traces) replay(h *history.History) error {
+func (l *losses) replay(h *history.History) error {
 	const destructive = history.Crashed | history.Panicked | history.SnapshotInstalled | history.DiskWiped | history.DiskRestored
 	// An append overwrites entries in memory, some time before it does so on disk.
 	var overwrites [core.NodesMax + 1]bool
-	for i := range t.frame.Nodes {
-		overwrites[i+1] = mayBeOverwriting(&t.frame.Nodes[i])
+	for i := range l.frame.Nodes {
+		overwrites[i+1] = mayBeOverwriting(&l.frame.Nodes[i])
 	}
 	var events []history.EventID
-	for id := t.place; h.Depth(id) > t.since; id = h.Parent(id) {
+	for id := l.place; h.Depth(id) > l.since; id = h.Parent(id) {
 		mark := h.Mark(id)
 		overwrites[mark.Node] = overwrites[mark.Node] || mark.Milestones.Has(history.LogOverwritten)
 		mayOverwrite := mark.MsgType == raftpb.MsgSnap || mark.MsgType == raftpb.MsgApp && overwrites[mark.Node]
@@ -202,11 +202,11 @@ func (t *traces) replay(h *history.History) error {
 		}
 	}
 	for _, id := range slices.Backward(events) {
-		before, err := session.FrameBefore(h, id, t.frame)
+		before, err := session.FrameBefore(h, id, l.frame)
 		if err != nil {
 			return err
 		}
-		t.add(before, view.CaptureAfter(before, h.Cluster()))
+		l.add(before, view.CaptureAfter(before, h.Cluster()))
 	}
-	return h.Seek(t.place)
+	return h.Seek(l.place)
 }

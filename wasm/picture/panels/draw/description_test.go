@@ -16,13 +16,13 @@ import (
 	"glassraft/wasm/scene"
 )
 
-// nextUntil presses Next until the subject of a stop matches.
-func nextUntil(t *testing.T, m *app.Model, matches func(*narration.Subject) bool) *narration.Subject {
+// nextUntil presses Next until the description of a stop matches.
+func nextUntil(t *testing.T, m *app.Model, matches func(*narration.Description) bool) *narration.Description {
 	t.Helper()
 	m.Appearance.ReducedMotion = true
 	for range 60 {
 		pagetest.Press(t, m, action.Next)
-		if s := m.Cards.Subject(); s != nil && matches(s) {
+		if s := m.Cards.Description(); s != nil && matches(s) {
 			return s
 		}
 	}
@@ -34,7 +34,7 @@ func TestTheColumnTellsAStopOrAnEvent(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
 	pagetest.Act(t, m, action.ShowTab, panels.TabWhy)
-	s := nextUntil(t, m, func(s *narration.Subject) bool { return strings.Contains(s.Headline, "wins") })
+	s := nextUntil(t, m, func(s *narration.Description) bool { return strings.Contains(s.Headline, "wins") })
 	drawn := scene.Draw(m)
 	require.Equal(t, []string{s.Headline}, scenetest.TextsOf(drawn, "stop-headline"))
 	require.Equal(t, []string{s.Sentence}, scenetest.TextsOf(drawn, "why"))
@@ -56,7 +56,7 @@ func TestTheCardOfASplitVoteHasBothCounts(t *testing.T) {
 	for _, command := range []string{"crash 3", "campaign 1", "campaign 2"} {
 		require.NoError(t, m.Do(command))
 	}
-	nextUntil(t, m, func(*narration.Subject) bool { return m.Cards.Rival() != nil })
+	nextUntil(t, m, func(*narration.Description) bool { return m.Cards.Rival() != nil })
 	for _, text := range []string{"Votes for S1?", "Votes for S2?", "1 of 3, needs 2"} {
 		require.Contains(t, scenetest.Words(m, "decision."), text)
 	}
@@ -71,6 +71,6 @@ func TestAViolationIsToldOnce(t *testing.T) {
 	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Load(string(text)))
 	require.NoError(t, m.Seek(1))
-	nextUntil(t, m, func(s *narration.Subject) bool { return s.Broken && len(m.Session.Checks().Violations()) > 0 })
+	nextUntil(t, m, func(s *narration.Description) bool { return s.Broken && len(m.Session.Checks().Violations()) > 0 })
 	require.Len(t, scenetest.TextsOf(scene.Draw(m), "violation"), len(m.Session.Checks().Violations())-1)
 }
