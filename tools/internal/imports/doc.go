@@ -5,5 +5,5 @@
 // It doesn't judge style, and test files may import anything. All rules are in one table; a new package needs a row there,
 // or the check fails.
 //
-// Read rules_test.go (the table), then violations_test.go (how it is applied).
+// Read rules_test.go (the table), then violations_test.go (how it is applied). levels_test.go checks the levels in wasm/doc.go.
 package imports
