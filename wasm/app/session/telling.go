@@ -21,19 +21,19 @@ type telling struct {
 // readingMs is how long a stop stays in the column while the run plays.
 const readingMs = 2000
 
-// Description returns the description of the stop that the page tells. It returns nil if the page tells a single event, or has another text.
+// Description returns the description of the stop being shown, or nil if the page shows a single event or another text.
 func (m *Model) Description() *narration.Description { return m.telling.description }
 
 // TellEvent makes the page tell the current event instead of the latest stop, until the run moves.
 func (m *Model) TellEvent() { m.telling.isEvent = true }
 
-// IsDescriptionCurrent reports whether there is a description, and no stop has followed it. A fast run outpaces the reader.
+// IsDescriptionCurrent reports whether there is a description and it is of the latest stop. A fast run outpaces the reader.
 func (m *Model) IsDescriptionCurrent() bool {
 	told, latest := m.telling.description, m.stopToTell()
 	return told != nil && latest != nil && *told.Stop.MainChange == *latest.MainChange && told.Stop.Event == latest.Event
 }
 
-// IsAtStop reports whether the picture stands still at the stop that is described.
+// IsAtStop reports whether the picture is paused at the described stop.
 func (m *Model) IsAtStop() bool {
 	isStill := !m.IsRunning() || m.restMs > 0
 	isTold := m.Description() != nil && m.Situation() == nil
@@ -119,7 +119,7 @@ func (m *Model) UpdateDescription() (err error) {
 	return err
 }
 
-// addStaleAnswer makes the description say so if its answer has violated Linearizability.
+// addStaleAnswer adds the violation to the description if the stop's main change is an answer that violates Linearizability.
 func (m *Model) addStaleAnswer() {
 	told := m.telling.description
 	isMoving := m.IsRunning() && m.restMs == 0

@@ -64,7 +64,7 @@ func (f *fold) headlineWaits(limit core.Time) bool {
 	return false
 }
 
-// waveWaits reports whether another node is about to do what the main change has done, or the main change's node has yet to finish.
+// waveWaits reports whether another node is about to make a change like the main one, or the node that made it has yet to finish.
 func (f *fold) waveWaits(limit core.Time) bool {
 	s := f.mainChange
 	switch s.Kind {

@@ -16,7 +16,7 @@ import (
 // This file finds the card of a stop, and the counts that the picture draws as bands. A band and its card are the same value, so
 // they can't disagree.
 
-// counts holds the card of the description and the bands, for one frame.
+// counts holds the bands and the description's card, for one frame.
 type counts struct {
 	card  *view.Decision
 	bands []*view.Decision
@@ -109,7 +109,7 @@ func (m *Model) updateCounts() error {
 	return m.addRivals(side, was)
 }
 
-// addRivals fills the bands with the counts of other nodes than the description's, the latest term first.
+// addRivals fills the remaining bands with the counts of rival nodes, the latest term first.
 func (m *Model) addRivals(side core.NodeID, was counts) error {
 	const bandsMax = 2
 	c, f := &m.counts, m.session.Frame

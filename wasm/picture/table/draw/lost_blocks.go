@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// lostBlock is an entry that a node has just lost, or several in a block.
+// lostBlock is the shape for one or more entries that a node has just lost.
 type lostBlock struct {
 	table.LostEntry
 	indexes  table.Column
