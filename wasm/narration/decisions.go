@@ -22,22 +22,22 @@ func NewPhrase(one, many say.Text, values ...any) *Phrase {
 }
 
 // Say fills in the phrase. count is the number of nodes, and nodes lists their names.
-func (d *Phrase) Say(count int, nodes say.Text) say.Text {
-	one, many := d.one, d.many
+func (p *Phrase) Say(count int, nodes say.Text) say.Text {
+	one, many := p.one, p.many
 	switch {
 	case one == "":
-		return d.text
+		return p.text
 	case many == "":
-		return say.Fill(one, d.values...)
-	case d.namesNodes:
-		return say.Count(count, one, many, append([]any{nodes}, d.values...)...)
+		return say.Fill(one, p.values...)
+	case p.namesNodes:
+		return say.Count(count, one, many, append([]any{nodes}, p.values...)...)
 	}
-	return say.Count(count, one, many, d.values...)
+	return say.Count(count, one, many, p.values...)
 }
 
 // equals compares templates and values. A Finished phrase has only its text to compare.
-func (d *Phrase) equals(o *Phrase) bool {
-	return d.one == o.one && d.text == o.text && slices.Equal(d.values, o.values)
+func (p *Phrase) equals(o *Phrase) bool {
+	return p.one == o.one && p.text == o.text && slices.Equal(p.values, o.values)
 }
 
 // Title says what came of a decision.

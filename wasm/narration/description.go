@@ -195,10 +195,10 @@ func TellGivenStart(h *history.History, s *stop.Stop, cache *Moments) (*Descript
 
 // WithViolation returns the description with a broken guarantee in the place of its words. It is for Linearizability, which is judged
 // only on demand, and so is unknown to the fold.
-func (s Description) WithViolation(v check.Violation) *Description {
-	s.Others = append([]say.Text{s.Sentence}, s.Others...)
-	s.Sentence, s.Broken = say.Fill("{property} is violated: {reason}", v.Property, v.Reason), true
-	return &s
+func (d Description) WithViolation(v check.Violation) *Description {
+	d.Others = append([]say.Text{d.Sentence}, d.Others...)
+	d.Sentence, d.Broken = say.Fill("{property} is violated: {reason}", v.Property, v.Reason), true
+	return &d
 }
 
 // mergeableKinds lists the kinds whose repetitions on one node are told as one.

@@ -44,11 +44,11 @@ func ProgressOf(leader *view.Node, follower core.NodeID) view.Progress {
 }
 
 // Indexes returns the indexes that the description is about.
-func (s *Description) Indexes() (indexes []core.Index) {
-	for _, c := range s.Marks.Cells {
+func (d *Description) Indexes() (indexes []core.Index) {
+	for _, c := range d.Marks.Cells {
 		indexes = append(indexes, c.Index)
 	}
-	switch c := s.Stop.MainChange; c.Kind {
+	switch c := d.Stop.MainChange; c.Kind {
 	case stop.Applies, stop.Skips, stop.Reconfigures, stop.LeavesJoint, stop.Answers, stop.TakesSnapshot, stop.SendsSnapshot, stop.GetsSnapshot, stop.Installs:
 		indexes = append(indexes, c.Last)
 	}

@@ -10,17 +10,17 @@ import (
 
 // WithRestartDetails returns the description of a restart with a sentence that says what has come back from the disk. It returns any other
 // description unchanged.
-func (s Description) WithRestartDetails(h *history.History) *Description {
-	fx, isRestart := s.Moment.Effects.First(core.KindNodeRestarted).(core.NodeRestarted)
-	if !isRestart || s.Event != s.Stop.MainChange.Event {
-		return &s
+func (d Description) WithRestartDetails(h *history.History) *Description {
+	fx, isRestart := d.Moment.Effects.First(core.KindNodeRestarted).(core.NodeRestarted)
+	if !isRestart || d.Event != d.Stop.MainChange.Event {
+		return &d
 	}
 	var fault say.Text
-	if s.Stop.MainChange.Kind != stop.Action { // The stop is about a driver's bug or a violation.
-		fault = s.Sentence
+	if d.Stop.MainChange.Kind != stop.Action { // The stop is about a driver's bug or a violation.
+		fault = d.Sentence
 	}
 	var restarted, restored []core.NodeID
-	for _, w := range stop.WorkBetween(h, s.Stop.Previous.End(), s.Stop.Event) {
+	for _, w := range stop.WorkBetween(h, d.Stop.Previous.End(), d.Stop.Event) {
 		switch {
 		case w.Kind == stop.ReadAtRestart:
 			restarted = append(restarted, w.Node)
@@ -28,23 +28,23 @@ func (s Description) WithRestartDetails(h *history.History) *Description {
 			restored = append(restored, w.Node)
 		}
 	}
-	if s.Moment.Effects.First(core.KindOptionsChanged) != nil { // The old sentence names the options.
-		s.Others = append([]say.Text{s.Sentence}, s.Others...)
+	if d.Moment.Effects.First(core.KindOptionsChanged) != nil { // The old sentence names the options.
+		d.Others = append([]say.Text{d.Sentence}, d.Others...)
 	}
-	down := &s.Moment.Before.Nodes[fx.Node-1]
+	down := &d.Moment.Before.Nodes[fx.Node-1]
 	if down.Saved.Commit > 0 {
-		s.PaperRule, s.Source = commitIsVolatile, ""
+		d.PaperRule, d.Source = commitIsVolatile, ""
 	}
 	if len(restarted) == 1 {
-		s.Sentence = say.Sentences(fault, describeDisk(down), describeMachine(down.Log.Snapshot.ID.Index, fx.Durable))
-		return &s
+		d.Sentence = say.Sentences(fault, describeDisk(down), describeMachine(down.Log.Snapshot.ID.Index, fx.Durable))
+		return &d
 	}
-	s.Sentence = say.Sentences(fault, say.Text("Each reads its term, vote, entries and commit index from its disk."))
+	d.Sentence = say.Sentences(fault, say.Text("Each reads its term, vote, entries and commit index from its disk."))
 	if restored != nil {
 		restores := NewPhrase("{nodes} restores its snapshot.", "{nodes} restore their snapshots.")
-		s.Sentence = say.Sentences(s.Sentence, restores.Say(len(restored), names(restored)))
+		d.Sentence = say.Sentences(d.Sentence, restores.Say(len(restored), names(restored)))
 	}
-	return &s
+	return &d
 }
 
 // describeDisk says what a node that is down will find on its disk, apart from a snapshot.
