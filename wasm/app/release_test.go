@@ -28,7 +28,7 @@ import (
 )
 
 // frozen reads something that an earlier release wrote. Releases 1 to 8 are the commits 123a927, ee4381f, 73d6d2e9, 02a8bb3d,
-// 7ad89ac1, 8e2614a6, c821594d and d3d148c1, and release 11 is afcda336.
+// 7ad89ac1, 8e2614a6, c821594d and d3d148c1. Release 11 is afcda336, and release 12 is version 1.3.
 func frozen(t *testing.T, name string) string {
 	text, err := os.ReadFile("testdata/" + name)
 	require.NoError(t, err)
@@ -178,6 +178,19 @@ func TestStorageOfRelease11OpensWhole(t *testing.T) {
 		read, _ := x.Course.ProgressIn("one-copy")
 		require.Equal(t, course.Progress{Step: 11, Steps: 11}, read)
 		require.Contains(t, x.Course.EncodeAchievements(), "one-copy:read")
+	}
+}
+
+// Each line of views.txt has a view, a trace hash and a link. The file named after the view is the same run as the browser stored it.
+func TestRunsOfRelease12OpenInTheirView(t *testing.T) {
+	t.Parallel()
+	for line := range strings.Lines(frozen(t, "release12/views.txt")) {
+		row := strings.Fields(line)
+		view, hash, fragment := row[0], row[1], row[2]
+		for _, x := range []*pagetest.Tab{pagetest.NewBrowser().Open(t, "", fragment), reopened(t, "release12/"+view+".json")} {
+			require.Equal(t, hash, x.TraceHash())
+			require.Equal(t, view, x.Diagram.Current())
+		}
 	}
 }
 
