@@ -156,7 +156,7 @@ func decodeFrame(encoded []byte) (*image.RGBA, error) {
 	return frame, nil
 }
 
-// reduceColours returns a PNG with 256 colours, like a film of one frame. Size matters, because browsers keep the manual for offline use.
+// reduceColours returns a PNG with up to 256 colours, like a film of one frame. Size matters, because browsers keep the manual for offline use.
 func reduceColours(encoded []byte) ([]byte, error) {
 	frame, err := decodeFrame(encoded)
 	if err != nil {
@@ -164,7 +164,7 @@ func reduceColours(encoded []byte) ([]byte, error) {
 	}
 	still := film{frames: []*image.RGBA{frame}}
 	var out bytes.Buffer
-	err = png.Encode(&out, still.toGIF().Image[0])
+	err = (&png.Encoder{CompressionLevel: png.BestCompression}).Encode(&out, still.toGIF().Image[0])
 	return out.Bytes(), err
 }
 
@@ -179,11 +179,13 @@ func (f *film) palette() color.Palette {
 	byCount := func(a, b color.RGBA) int {
 		return cmp.Or(counts[b]-counts[a], bytes.Compare([]byte{a.R, a.G, a.B}, []byte{b.R, b.G, b.B}))
 	}
-	palette, taken := color.Palette{color.Transparent}, map[color.RGBA]bool{}
+	const areaPixelsMin = 500 // Rarer colours mostly smooth edges. Fewer shades of them look the same, and compress much better.
+	palette, taken, takenRoughly := color.Palette{color.Transparent}, map[color.RGBA]bool{}, map[color.RGBA]bool{}
 	for _, c := range slices.SortedFunc(maps.Keys(counts), byCount) {
-		similar := color.RGBA{c.R >> 3, c.G >> 3, c.B >> 3, 0}
-		if !taken[similar] && len(palette) < 256 {
-			palette, taken[similar] = append(palette, c), true
+		similar, roughly := color.RGBA{c.R >> 3, c.G >> 3, c.B >> 3, 0}, color.RGBA{c.R >> 5, c.G >> 5, c.B >> 5, 0}
+		isNeedless := taken[similar] || counts[c] < areaPixelsMin && takenRoughly[roughly]
+		if !isNeedless && len(palette) < 256 {
+			palette, taken[similar], takenRoughly[roughly] = append(palette, c), true, true
 		}
 	}
 	return palette
