@@ -22,7 +22,7 @@ func TestTheRunWaitsBehindTheCoursePage(t *testing.T) {
 	require.False(t, m.Moving())
 	hash, clock := m.TraceHash(), m.Session.Clock
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 100}))
-	for _, key := range []string{" ", "ArrowRight", "PageDown", "End", "1", ".", "n", "P"} {
+	for _, key := range []string{" ", "ArrowRight", "PageDown", "End", "1", ".", "n", "Shift+P"} {
 		require.NoError(t, m.Update(app.Key{Key: key}))
 		require.True(t, m.Navigation.ShowsCourse(), key)
 	}
@@ -35,6 +35,28 @@ func TestTheRunWaitsBehindTheCoursePage(t *testing.T) {
 	require.True(t, m.Session.InMode(session.ModeFreePlay))
 	require.True(t, m.Moving())
 	require.Equal(t, hash, m.TraceHash())
+}
+
+func TestTheCoursePageStaysOpenIfTheRunWasStillMoving(t *testing.T) {
+	t.Parallel()
+	for name, start := range map[string][]action.Invocation{
+		"a step":               {{ID: action.Propose}, {ID: action.Next}},
+		"a pending compaction": {{ID: action.Snapshot, Arg: "1"}},
+	} {
+		for _, open := range []action.ID{action.ListLessons, action.Challenges} {
+			m := pagetest.Leading(t)
+			m.Appearance.ReducedMotion = false
+			for _, act := range start {
+				require.NoError(t, m.Update(app.Act(act)))
+			}
+			require.True(t, m.Session.IsSteppingToStop() || m.Session.AwaitsCompaction(), name)
+			require.NoError(t, m.Update(app.Act{ID: open}))
+			for range 50 {
+				pagetest.Animate(t, m, 100)
+			}
+			require.True(t, m.Navigation.ShowsCourse(), "%s, %s", name, open)
+		}
+	}
 }
 
 func TestEscapeClosesTheMenuThenTheQueryThenTheCoursePage(t *testing.T) {
