@@ -4,6 +4,7 @@ package main
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	"honnef.co/go/js/dom/v2"
 
@@ -106,6 +107,12 @@ var scrollKeys = map[string]app.ScrollDiagram{
 // keyName returns the name of a key for app.Key, or "" if the key is left to the browser.
 func keyName(e *dom.KeyboardEvent) string {
 	name := e.Key()
+	if letter, isLetter := shortcutLetter(name, e.Get("code").String()); isLetter {
+		name = letter
+		if e.ShiftKey() { // Caps Lock must not turn one shortcut into another.
+			name = strings.ToUpper(letter)
+		}
+	}
 	switch {
 	case e.AltKey(), e.Get("isComposing").Truthy(): // Leave input method keys alone, such as the Enter that confirms a Japanese word.
 		return ""
@@ -122,6 +129,20 @@ func keyName(e *dom.KeyboardEvent) string {
 		return "Shift+" + name
 	}
 	return name
+}
+
+// shortcutLetter returns the lower-case Latin letter that a key stands for in a shortcut. key and code are the
+// properties of a KeyboardEvent. On a Latin layout, that is the letter that the key types. On a layout for another
+// script, such as Russian, it is the letter that a US keyboard has in the same place.
+func shortcutLetter(key, code string) (letter string, ok bool) {
+	char, _ := utf8.DecodeRuneInString(key)
+	// The gap between the two ranges has more Latin letters, and the punctuation and symbols of Latin layouts.
+	isOtherScript := char >= '\u0370' && char < '\u1d00' || char >= '\u3000' && char != utf8.RuneError
+	if place, isLetterKey := strings.CutPrefix(code, "Key"); isLetterKey && isOtherScript {
+		key = place
+	}
+	letter = strings.ToLower(key)
+	return letter, len(letter) == 1 && letter >= "a" && letter <= "z"
 }
 
 func isTextField(target *element) bool {

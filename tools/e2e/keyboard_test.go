@@ -333,3 +333,40 @@ func TestKeyboardAlone(t *testing.T) {
 	require.NotEqual(t, hash, p.traceHash())
 	require.Zero(t, evaluate[int](p, "pointed"), "no mouse was used")
 }
+
+func TestLetterShortcutsWorkOnEveryLayout(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	// press sends a key as a browser reports it, and returns whether the page has taken it.
+	press := func(selector, event string) bool {
+		return evaluate[bool](p, "!"+query(selector)+`.dispatchEvent(new KeyboardEvent("keydown", { bubbles: true, cancelable: true, `+event+" }))")
+	}
+	for event, crashes := range map[string]bool{
+		`key: "X", code: "KeyX"`:                 true,  // Caps Lock
+		`key: "ч", code: "KeyX"`:                 true,  // Russian
+		`key: "Χ", code: "KeyX"`:                 true,  // Greek with Caps Lock
+		`key: "ं", code: "KeyX"`:                 true,  // Hindi, which has a combining mark there
+		`key: "x", code: "KeyB"`:                 true,  // Dvorak
+		`key: "q", code: "KeyX"`:                 false, // Dvorak
+		`key: "ö", code: "KeyX"`:                 false, // Turkish F
+		`key: "x", code: "KeyX", shiftKey: true`: false, // Caps Lock and Shift
+	} {
+		p.callText("load", threeNodes)
+		p.key("2")
+		require.Equal(t, crashes, press("body", event), event)
+		require.Equal(t, !crashes, p.frame().Nodes[1].Up, event)
+		p.key(kb.Escape)
+	}
+	require.False(t, press(testID("request"), `key: "ч", code: "KeyX"`), "a field gets its letters")
+
+	isPresenting := func(event string) bool {
+		p.waitForDraw(func() { press("body", event) })
+		return evaluate[bool](p, `document.body.dataset.present === "yes"`)
+	}
+	require.False(t, isPresenting(`key: "P", code: "KeyP"`))
+	p.press("dialog-close") // P alone opens the form for writes.
+	require.True(t, isPresenting(`key: "p", code: "KeyP", shiftKey: true`))
+	require.False(t, isPresenting(`key: "З", code: "KeyP", shiftKey: true`))
+	p.waitForDraw(func() { press("body", `key: "л", code: "KeyK", ctrlKey: true`) })
+	require.True(t, p.exists("match"))
+}

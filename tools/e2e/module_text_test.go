@@ -56,6 +56,10 @@ func TestNotesShowTextsAndPassKeysOn(t *testing.T) {
 		{"notes", `show({ where: "a", now: "b", notes: "c", next: "d" })`, "translate | here | abcd"},
 		{"messages of another such window", `show("here"); show({ key: " " })`, "translate | here | - | -"},
 		{"a key of a clicker does not scroll", `press("PageDown")`, "translate | here | {key:PageDown}"},
+		{
+			"B with Caps Lock, in Russian, and Dvorak's X in its place", `for (const key of ["B", "и", "x"]) fire(page, "keydown", { key, code: "KeyB" })`,
+			"translate | here | {key:Blank} | {key:Blank}",
+		},
 		{"another key", `press("ArrowDown")`, "translate | here | default"},
 		{
 			"shortcuts of the browser", `for (const held of ["altKey", "ctrlKey", "metaKey", "shiftKey"]) press("ArrowLeft", held)`,

@@ -21,7 +21,7 @@ import { loadTranslation } from "./translate.js";
 loadTranslation().catch(() => {}); // The main window reports a missing translation.
 
 const channel = new BroadcastChannel("glassraft.notes");
-const clickerKeys = new Set(["PageDown", "PageUp", " ", "ArrowRight", "ArrowLeft", "b", "."]);
+const clickerKeys = new Set(["PageDown", "PageUp", " ", "ArrowRight", "ArrowLeft"]);
 channel.addEventListener("message", (/** @type {MessageEvent<NotesMessage>} */ { data }) => {
   if (typeof data !== "object" || !("where" in data)) {
     return;
@@ -30,11 +30,19 @@ channel.addEventListener("message", (/** @type {MessageEvent<NotesMessage>} */ {
     /** @type {HTMLElement} */ (document.getElementById(name)).textContent = data[name];
   }
 });
+
+/**
+ * Reports whether a key asks for a black screen. Clickers send "." or B, which may arrive in upper case, or as a letter of
+ * another script (see shortcutLetter in wasm/keyboard.go).
+ * @param {KeyboardEvent} event
+ */
+const isBlankKey = ({ key, code }) => /^[.b]$/i.test(key) || (code === "KeyB" && /[^\p{sc=Latin}\p{sc=Common}]/u.test(key));
+
 document.addEventListener("keydown", (event) => {
-  if (clickerKeys.has(event.key) && !event.altKey && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
+  if ((clickerKeys.has(event.key) || isBlankKey(event)) && !event.altKey && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
     event.preventDefault(); // These keys would scroll the notes.
-    // Clickers send "." or "b" for a black screen. On the page, these keys can also repeat an action or answer a question.
-    channel.postMessage({ key: event.key === "." || event.key === "b" ? "Blank" : event.key });
+    // On the page, "." and B can also repeat an action or answer a question.
+    channel.postMessage({ key: isBlankKey(event) ? "Blank" : event.key });
   }
 });
 channel.postMessage("here");

@@ -61,7 +61,7 @@ func (m *Model) Actions() []action.Action {
 			Do: action.Simple(func() { m.NoCharacterKeys = !m.NoCharacterKeys }),
 		},
 		{
-			ID: action.TogglePresenting, Label: "Present", Key: "P", AltKey: "Shift+P", Help: "Show only the cluster and one sentence, in large type, for a projector",
+			ID: action.TogglePresenting, Label: "Present", Key: "Shift+P", Help: "Show only the cluster and one sentence, in large type, for a projector",
 			On: func() bool { return m.Presenting },
 			Do: action.Simple(func() { m.Presenting = !m.Presenting }),
 		},

@@ -70,7 +70,7 @@ func (m *Model) lessonActions() []action.Action {
 			Do:      action.Simple(m.toggleTools),
 		},
 		{
-			ID: action.LessonBack, Label: "Back one step", Key: "L", AltKey: "Shift+L", Help: "Go back one step in the lesson; Left and Page Up do the same",
+			ID: action.LessonBack, Label: "Back one step", Key: "Shift+L", Help: "Go back one step in the lesson; Left and Page Up do the same",
 			Enabled: m.hasPrevious,
 			Do:      action.NoArg(m.pressBack),
 		},
