@@ -26,6 +26,21 @@ var measurements = []measurement{
 			describeTimes("input to picture", steps),
 			describeTimes("the floor, without any input", floor),
 		].join("\n");`},
+	{name: "the pace of free play", skipInComparison: true, script: `
+		const byID = (id) => document.querySelector('[data-testid="' + id + '"]');
+		const lines = [];
+		stepBy("stops");
+		location.hash = "play";
+		await sleep(1000);
+		glassraft.play();
+		for (const button of ["propose", "propose", "propose", "crash", "crash"]) {
+			while (!byID("suggestion.0")) await frame();
+			const began = performance.now();
+			byID(button).click();
+			while (!/ answers| wins/.test(byID("stop-headline").textContent)) await frame();
+			lines.push(byID("stop-headline").textContent + " after " + (performance.now() - began).toFixed(0) + " ms");
+		}
+		return lines.join("\n");`},
 	{name: "a jump in 10,000 events", script: `
 		glassraft.load(busy(5) + "add-clients 3 operations=0\n");
 		await until(10000, 60000);
