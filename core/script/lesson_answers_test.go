@@ -76,3 +76,22 @@ func TestAnswersAreHeldBesideStatedOutputs(t *testing.T) {
 		require.ErrorContains(t, result.Differences[0].Err, `the right answer "S1": `)
 	}
 }
+
+func TestAQuestionCanNameTheLessonThatTeachesIt(t *testing.T) {
+	t.Parallel()
+	const question = "ask Who leads?\n  lesson first-election\n  - S2\n  + S1"
+	parsed, err := script.ParseCommand(question)
+	require.NoError(t, err)
+	require.Equal(t, "first-election", parsed.(script.Ask).Lesson)
+	require.Len(t, parsed.(script.Ask).Choices, 2)
+	require.Equal(t, question, parsed.String())
+
+	for _, name := range []string{"", "The first election"} {
+		_, err := script.ParseCommand(strings.Replace(question, "first-election", name, 1))
+		require.ErrorContains(t, err, "as it appears in links", name)
+	}
+
+	parsed, err = script.ParseCommand("ask Who leads?\n  + S1\n    why See the first\n    lesson again.\n  - S2")
+	require.NoError(t, err)
+	require.Equal(t, "See the first lesson again.", parsed.(script.Ask).Choices[0].Why)
+}

@@ -14,6 +14,8 @@ const (
 	answerSeparator = " | "
 	// whyPrefix starts the line that explains the answer above it.
 	whyPrefix = "why "
+	// lessonWord starts the line between a question and its answers that names the lesson that teaches the answer.
+	lessonWord = "lesson"
 )
 
 // isInAnswerCondition reports whether the given start of a line is an answer of an ask command, up to and
@@ -36,7 +38,16 @@ func parseAsk(a *args) Action {
 	if strings.Contains(ask.Question, answerSeparator) {
 		a.fail("question", fmt.Errorf("question with a condition, which stands behind an answer: %q", syntax.Clip(ask.Question)))
 	}
-	ask.Choices = parseChoices(a)
+	lines := a.continuationLines()
+	if len(lines) > 0 {
+		if word, name := firstWord(lines[0]); word == lessonWord {
+			ask.Lesson, lines = name, lines[1:]
+			if !IsStepName(name) {
+				a.fail(lessonWord, errors.New("give the lesson's name as it appears in links, such as first-election"))
+			}
+		}
+	}
+	ask.Choices = parseChoices(a, lines)
 	right := 0
 	for _, c := range ask.Choices {
 		if c.Right {
@@ -52,11 +63,11 @@ func parseAsk(a *args) Action {
 	return ask
 }
 
-// parseChoices parses the continuation lines as answers. An answer's explanation runs from a line with whyPrefix to the next
+// parseChoices parses continuation lines as answers. An answer's explanation runs from a line with whyPrefix to the next
 // answer.
-func parseChoices(a *args) []Choice {
+func parseChoices(a *args, lines []string) []Choice {
 	var choices []Choice
-	for _, line := range a.continuationLines() {
+	for _, line := range lines {
 		mark, text, _ := strings.Cut(line, " ")
 		isAnswer, last := isAnswerMark(mark), len(choices)-1
 		switch {

@@ -95,6 +95,9 @@ func readerText(o script.Outcome) string {
 				text += "\n    " + whys[i]
 			}
 		}
+		if a.Lesson != "" {
+			text += "\nLesson: " + a.Lesson
+		}
 		return text
 	case script.Try:
 		text := o.Said
