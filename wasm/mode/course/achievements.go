@@ -17,6 +17,7 @@ const (
 	answeredInfix  = ":answered:" // followed by the name of the question's step
 	rightInfix     = ":right:"    // the same
 	wrongInfix     = ":wrong:"    // the same
+	attemptInfix   = ":attempt:"  // followed by the number of an attempt at a quiz; see quiz.go
 	solvedInfix    = ":solved:"   // follows the challenge's link, and is followed by the number of moves
 )
 
@@ -104,6 +105,7 @@ func (m *Model) finishIfComplete(lesson string) {
 type question struct {
 	number int // from 1
 	name   string
+	lesson string // see script.Ask
 }
 
 // questions parses a lesson, and returns its questions.
@@ -114,12 +116,12 @@ func (m *Model) questions(lesson string) (list []question) {
 	}
 	names, step := f.StepNames(), 0
 	for _, c := range f.Commands {
-		switch c.Action.(type) {
+		switch a := c.Action.(type) {
 		case script.Say:
 			step++
 		case script.Ask:
 			step++
-			list = append(list, question{step, names[step-1]})
+			list = append(list, question{step, names[step-1], a.Lesson})
 		}
 	}
 	return list
@@ -137,10 +139,16 @@ func (m *Model) Unanswered(lesson string) (steps []int) {
 
 // ResumeStep returns the step at which a lesson opens: the first one if it is new or finished, the first skipped question if it
 // is read, and otherwise the step where the reader left it. If the lesson has another length than it had then, that step's number
-// means nothing, and it opens at the last question that they have answered.
+// means nothing, and it opens at the last question that they have answered. A quiz with an attempt opens at its result if
+// that attempt has ended, and otherwise where the reader left it.
 func (m *Model) ResumeStep(lesson string, steps int) int {
 	r, opened := m.ProgressIn(lesson)
-	if !opened || r.Done {
+	switch {
+	case m.hasResult(lesson):
+		return steps
+	case m.hasAttempt(lesson) && r.Steps == steps:
+		return r.Step
+	case !opened || r.Done:
 		return 1
 	}
 	if r.Step == r.Steps || m.hasAchieved(lesson+readSuffix) {
@@ -162,7 +170,8 @@ func (m *Model) ResumeStep(lesson string, steps int) int {
 
 // ResumeLink returns the fragment of a link that opens a lesson at its ResumeStep. It names no step if that is the first one.
 func (m *Model) ResumeLink(lesson string) string {
-	if r, opened := m.ProgressIn(lesson); opened && !r.Done { // Parsing all lessons would slow the course page down.
+	// Parsing all lessons would slow the course page down.
+	if r, opened := m.ProgressIn(lesson); opened && !r.Done || m.hasAttempt(lesson) {
 		if f, err := script.Parse(m.Lesson(lesson).Text); err == nil {
 			names := f.StepNames()
 			if step := m.ResumeStep(lesson, len(names)); step > 1 {

@@ -50,6 +50,8 @@ type Item struct {
 	Answered        int  // the number of its questions that they have answered
 	TaskSolved      bool // they have reached the goals of its "Try it yourself"
 	ChallengeSolved bool // they have solved the challenge in which it ends
+
+	Score Score // the result of their current attempt at a quiz; zero until that attempt has ended
 }
 
 // Started reports whether the reader has ever opened the lesson.
@@ -65,6 +67,9 @@ func (m *Model) items() []Item {
 		item.Answered = min(len(m.achievedWith(l.Name+answeredInfix)), l.Questions)
 		item.TaskSolved = m.hasAchieved(l.Name + taskSuffix)
 		_, item.ChallengeSolved = m.SolvedIn(l.Challenge)
+		if m.hasResult(l.Name) {
+			item.Score = m.Score(l.Name)
+		}
 	}
 	return items
 }

@@ -6,7 +6,8 @@
 // contain them (web/lessons does).
 //
 // Read course.go (the lists), then place.go (which step a link leads to), progress.go (where the reader is),
-// achievements.go (what they have done), path.go (which lesson comes next), ending.go, contents.go (what the course page lists) and challenges.go.
+// achievements.go (what they have done), quiz.go (their score), path.go (which lesson comes next), ending.go,
+// contents.go (what the course page lists) and challenges.go.
 //
 //	lesson, at, err := m.Find(course.ParseLink("lesson.first-election.3"), window)
 //
@@ -18,6 +19,9 @@
 //   - LESSON:read: the reader has reached the lesson's last step.
 //   - LESSON:answered:STEP: they have answered the question at the step with this name, rightly or not.
 //   - LESSON:right:STEP and LESSON:wrong:STEP: they have given such an answer there, at least once.
+//   - LESSON:attempt:N: they have begun attempt N at a quiz. The highest number is the current attempt, and the first
+//     attempt needs no such word.
+//   - LESSON:attempt:N:STEP:VERDICT: the question at this step counts as right, wrong or skipped in that attempt.
 //   - LESSON:finished: they have read it and answered every question, or an earlier release counted it as finished.
 //   - LESSON:task: they have reached the goals of its “Try it yourself”.
 //   - challenge.NAME:solved:MOVES: they have solved the challenge in this number of moves; the lowest number counts.

@@ -111,6 +111,11 @@ func (m *Model) lessonActions() []action.Action {
 			Do:      action.Simple(func() { m.Player().NextHint() }),
 		},
 		{
+			ID: action.RetakeQuiz, Label: "Take the quiz again", Help: "Start a new attempt. Its score replaces this one",
+			Enabled: m.IsQuiz,
+			Do:      action.NoArg(m.retakeQuiz),
+		},
+		{
 			ID: action.CloseAnswer, Help: "Close the answer",
 			Enabled: func() bool { return m.Mode().Asked != "" },
 			Do:      action.Simple(func() { m.Mode().Asked, m.Mode().focusAt = "", m.Player().Cursor() }),

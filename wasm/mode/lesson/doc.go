@@ -5,7 +5,7 @@
 // and nothing reveals what comes next. If the user does something else, the run continues from the event that is shown.
 //
 // Read mode.go (the state of an open script), steps.go (moving through it), moves.go and tries.go (waiting for the reader), playback.go,
-// lecture.go (the clicker), consequence.go, and then open.go and actions.go.
+// lecture.go (the clicker), consequence.go, quiz.go, and then open.go and actions.go.
 //
 //	err := lessons.Open("first-election")
 //	err = lessons.Next()

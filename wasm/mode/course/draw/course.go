@@ -257,6 +257,8 @@ func drawLessonItem(b *ui.Builder, m *app.Model, list string, l course.Item) {
 
 func progressText(l course.Item) say.Text {
 	switch {
+	case l.Score.Questions > 0:
+		return say.Fill("your result: {right} of {total} right", l.Score.Right, l.Score.Questions)
 	case l.Done:
 		return "finished"
 	case l.Read:

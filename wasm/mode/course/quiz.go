@@ -1,0 +1,99 @@
+package course
+
+import (
+	"slices"
+	"strconv"
+)
+
+// This file keeps the attempts at a quiz, which is a lesson whose questions name the lessons that teach their answers.
+
+// Verdict says how a question counts in the current attempt at a quiz.
+type Verdict string
+
+// The verdicts. Only the first three are stored.
+const (
+	Right   Verdict = "right"
+	Wrong   Verdict = "wrong"
+	Skipped Verdict = "skipped" // the reader saw the answer before giving one
+
+	Unseen   Verdict = "unseen"   // they have neither answered the question nor seen its answer
+	Unscored Verdict = "unscored" // they answered it in a release that kept no attempts
+)
+
+// IsFinal reports whether the verdict stands for the rest of the attempt.
+func (v Verdict) IsFinal() bool { return v != Unseen && v != Unscored }
+
+// attempt returns the number of the current attempt at a quiz, from 1.
+func (m *Model) attempt(quiz string) int {
+	latest := 1
+	for _, rest := range m.achievedWith(quiz + attemptInfix) {
+		if n, err := strconv.Atoi(rest); err == nil {
+			latest = max(latest, n)
+		}
+	}
+	return latest
+}
+
+func (m *Model) hasAttempt(quiz string) bool { return len(m.achievedWith(quiz+attemptInfix)) > 0 }
+
+// StartAttempt begins a new attempt at a quiz.
+func (m *Model) StartAttempt(quiz string) {
+	m.achieve(quiz + attemptInfix + strconv.Itoa(m.attempt(quiz)+1))
+}
+
+func (m *Model) verdictWord(quiz, step string, v Verdict) string {
+	return quiz + attemptInfix + strconv.Itoa(m.attempt(quiz)) + ":" + step + ":" + string(v)
+}
+
+// Verdict returns how the question at the step with this name counts in the current attempt.
+func (m *Model) Verdict(quiz, step string) Verdict {
+	for _, v := range []Verdict{Wrong, Skipped, Right} { // If two tabs have stored different verdicts, the worse one counts.
+		if m.hasAchieved(m.verdictWord(quiz, step, v)) {
+			return v
+		}
+	}
+	if m.attempt(quiz) == 1 && m.hasAchieved(quiz+answeredInfix+step) {
+		return Unscored
+	}
+	return Unseen
+}
+
+// RecordVerdict records how a question counts in the current attempt, unless it already has a final verdict.
+func (m *Model) RecordVerdict(quiz, step string, v Verdict) {
+	if !m.Verdict(quiz, step).IsFinal() {
+		m.achieve(m.verdictWord(quiz, step, v))
+	}
+}
+
+// Score is the result of the current attempt at a quiz.
+type Score struct {
+	Right, Questions int
+	Missed           []Miss // the other questions, in order
+}
+
+// Miss is a question that doesn't count as right.
+type Miss struct {
+	Number, Step int // its position among the questions and among the steps, from 1
+	Verdict      Verdict
+	Lesson       string // the name of the lesson that teaches its answer
+}
+
+// Score returns the result of the current attempt so far. It parses the quiz.
+func (m *Model) Score(quiz string) (s Score) {
+	for _, q := range m.questions(quiz) {
+		s.Questions++
+		if v := m.Verdict(quiz, q.name); v == Right {
+			s.Right++
+		} else {
+			s.Missed = append(s.Missed, Miss{s.Questions, q.number, v, q.lesson})
+		}
+	}
+	return s
+}
+
+// hasResult reports whether an attempt has ended: the reader left the quiz at its last step, or every verdict is final.
+func (m *Model) hasResult(quiz string) bool {
+	r, opened := m.ProgressIn(quiz)
+	isOpen := func(q Miss) bool { return !q.Verdict.IsFinal() }
+	return m.hasAttempt(quiz) && (opened && r.Step == r.Steps || !slices.ContainsFunc(m.Score(quiz).Missed, isOpen))
+}
