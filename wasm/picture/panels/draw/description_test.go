@@ -50,6 +50,25 @@ func TestTheColumnTellsAStopOrAnEvent(t *testing.T) {
 	require.Contains(t, scenetest.Words(m, "headline."), "Event")
 }
 
+func TestWhyNamesItsSubjectWhenTheHeadlineShowsSomethingElse(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	pagetest.Act(t, m, action.ShowTab, panels.TabWhy)
+	nextUntil(t, m, func(s *narration.Description) bool { return strings.Contains(s.Headline, "wins") })
+	require.Empty(t, scenetest.TextsOf(scene.Draw(m), "why-stop"), "the headline is the stop's own")
+
+	s := nextUntil(t, m, func(*narration.Description) bool { return m.Session.Situation() != nil })
+	drawn := scene.Draw(m)
+	require.NotEqual(t, []string{s.Headline}, scenetest.TextsOf(drawn, "stop-headline"))
+	require.Equal(t, []string{s.Headline}, scenetest.TextsOf(drawn, "why-stop"))
+
+	pagetest.Act(t, m, action.SetStepping, "events")
+	require.NotNil(t, m.Session.Situation())
+	event, _ := scenetest.Find(scene.Draw(m), "why.covered")
+	require.Equal(t, m.Session.Explanation.Sentence, event.Text)
+	require.Empty(t, scenetest.Attr(event, "class"), "no screen hides the sentence")
+}
+
 func TestTheCardOfASplitVoteHasBothCounts(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
