@@ -137,7 +137,7 @@ func (m *Model) Unanswered(lesson string) (steps []int) {
 	return steps
 }
 
-// ResumeStep returns the step at which a lesson opens: the first one if it is new or finished, the first skipped question if it
+// ResumeStep returns the step at which a lesson opens: the first one if it is new or finished, the first unanswered question if it
 // is read, and otherwise the step where the reader left it. If the lesson has another length than it had then, that step's number
 // means nothing, and it opens at the last question that they have answered. A quiz with an attempt opens at its result if
 // that attempt has ended, and otherwise where the reader left it.

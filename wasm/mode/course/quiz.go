@@ -85,7 +85,7 @@ func (m *Model) Score(quiz string) (s Score) {
 		if v := m.Verdict(quiz, q.name); v == Right {
 			s.Right++
 		} else {
-			s.Missed = append(s.Missed, Miss{s.Questions, q.number, v, q.lesson})
+			s.Missed = append(s.Missed, Miss{Number: s.Questions, Step: q.number, Verdict: v, Lesson: q.lesson})
 		}
 	}
 	return s

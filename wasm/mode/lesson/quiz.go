@@ -10,14 +10,14 @@ import (
 // IsQuiz reports whether the open lesson is a quiz of the course.
 func (m *Model) IsQuiz() bool { return m.Player().Lesson != "" && m.Player().NamesLessons() }
 
-// IsSettled reports whether the question at a step of a quiz already has its verdict in the current attempt.
-func (m *Model) IsSettled(step int) bool {
+// HasFinalVerdict reports whether the question at a step of a quiz already has its verdict in the current attempt.
+func (m *Model) HasFinalVerdict(step int) bool {
 	return m.course.Verdict(m.Player().Lesson, m.Player().StepNames()[step-1]).IsFinal()
 }
 
-// recordVerdict records how the question at a step counts, if the lesson is a quiz and the question is not settled yet.
+// recordVerdict records how the question at a step counts, if the lesson is a quiz and the question has no final verdict.
 func (m *Model) recordVerdict(step int, v course.Verdict) {
-	if m.IsQuiz() && !m.IsSettled(step) {
+	if m.IsQuiz() && !m.HasFinalVerdict(step) { // RecordVerdict checks this too, but only after we have read the storage.
 		m.readOtherTabs()
 		m.course.RecordVerdict(m.Player().Lesson, m.Player().StepNames()[step-1], v)
 	}
@@ -25,12 +25,17 @@ func (m *Model) recordVerdict(step int, v course.Verdict) {
 
 // skipRevealedQuestions counts an unanswered question as skipped as soon as the page gives its answer away, either by
 // playing the outcome or by showing the next step. A question that the reader has only jumped over stays open.
+//
+// Only a step that the reader goes to counts. The step that a link, a reload or the browser's history opens may belong
+// to an earlier attempt, and so may the step at which this tab rests while another tab retakes the quiz.
 func (m *Model) skipRevealedQuestions() {
 	if !m.IsQuiz() {
 		return
 	}
-	l := m.Player().Slide()
-	if l.Prediction != nil {
+	mode, l := m.Mode(), m.Player().Slide()
+	hasMoved := mode.quizStep != 0 && mode.quizStep != l.Step && !m.IsAtLinkedStep()
+	mode.quizStep = l.Step
+	if l.Prediction != nil && hasMoved {
 		m.recordVerdict(l.Step-1, course.Skipped)
 	}
 	if l.Question != "" && m.IsUnderWay() {

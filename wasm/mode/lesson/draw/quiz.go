@@ -46,7 +46,7 @@ func drawTeachingLesson(b *ui.Builder, m *app.Model, parent, key, name string) {
 
 // drawPracticeNote tells the reader if their answer to the current question can no longer change the score.
 func drawPracticeNote(b *ui.Builder, m *app.Model, parent string) {
-	if m.Lessons.IsAsking() && m.Lessons.IsSettled(m.Lessons.Player().Step()) && !m.Appearance.Presenting {
+	if m.Lessons.IsAsking() && m.Lessons.HasFinalVerdict(m.Lessons.Player().Step()) && !m.Appearance.Presenting {
 		b.Text(parent, "lesson.practice", "p", "You have already answered or skipped this question, so your score won’t change.",
 			"class", "hint", "data-testid", "lesson-practice")
 		b.ActionButton(parent, m, action.RetakeQuiz, "")

@@ -150,6 +150,22 @@ func TestARetakeIsScoredAfresh(t *testing.T) {
 	require.Equal(t, "Question 2: skipped", s.texts("lesson-missed")[0])
 }
 
+func TestAnExplanationFromTheLastAttemptCostsNoPoint(t *testing.T) {
+	t.Parallel()
+	old := newStudent(t, "", "lesson.quiz")
+	old.answer(1, true)
+	explanation := old.Lessons.Link()
+	s := old.inNewTab("lesson.quiz.the-end")
+	s.act(action.RetakeQuiz)
+
+	old.act(action.ListLessons) // This tells the old tab of the new attempt.
+	old.act(action.CloseCourse)
+	s.act(action.OpenLesson, explanation) // The browser's Back does the same.
+	require.NotContains(t, *s.progress, ":skipped")
+	s.answer(1, true)
+	s.finishWith(1)
+}
+
 func TestQuestionsThatWereJumpedOverAreSkippedUntilTheyAreAnswered(t *testing.T) {
 	t.Parallel()
 	s := newStudent(t, "", "lesson.quiz.both-lists")
@@ -174,7 +190,7 @@ func TestTwoTabsShareOneAttempt(t *testing.T) {
 func TestAnswersFromAnEarlierReleaseAreNeitherScoredNorCalledSkipped(t *testing.T) {
 	t.Parallel()
 	const stored = "glassraft progress 1\nquiz:answered:the-same-vote-twice\nquiz:right:the-same-vote-twice"
-	s := newStudent(t, stored, "lesson.quiz")
+	s := newStudent(t, stored, "lesson.quiz.nodes-not-messages") // the explanation of that answer
 	s.finishWith(0)
 	require.Equal(t, "Question 1: answered before the quiz kept a score", s.texts("lesson-missed")[0])
 	s.answer(1, true)
