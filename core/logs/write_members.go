@@ -76,7 +76,7 @@ func (w *reportWriter) writeMembers() {
 			continue // the file belongs to another cluster
 		}
 		lines, foreign, files = lines+f.Numbering.Lines, foreign+f.ForeignLines, files+1
-		if !hasFacts[f.Rotation] {
+		if !hasFacts[f.Rotation] && !w.Cited[i] {
 			silent = append(silent, quote.File(w.Files[i]))
 		}
 	}

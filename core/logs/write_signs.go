@@ -11,6 +11,7 @@ import (
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
+	"glassraft/core/say"
 )
 
 // describeCause describes the finding for a row of the table of causes.
@@ -36,6 +37,9 @@ func (w *reportWriter) describeCause(f *analysis.Finding, known *analysis.KnownC
 	hasOwnIncident := f.ID == analysis.IDSlowDisk && !slices.ContainsFunc(f.Lines, isOtherLine) // see slowDiskIncident
 	if !hasOwnIncident && !known.ToldByCampaigns {
 		d.incident = Incident{When: w.When(f.Lines[0]), Title: f.Row.Label, Claims: []Claim{w.claim(f.Lines, "%s.", evidence)}}
+		if f.ID == cause.ClusterIDMismatch && !w.Anonymous {
+			d.incident.Claims = append(d.incident.Claims, w.listClusterIDs(f.Lines)...)
+		}
 	}
 	if f.ID == cause.EntriesDiscarded { // No other trouble may hide that writes can be lost.
 		d.effect = d.summary
@@ -78,6 +82,24 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 	}
 	verdict.Text += "."
 	return []Claim{verdict}
+}
+
+// listClusterIDs says which member has which cluster ID, as far as some lines give both IDs.
+func (w *reportWriter) listClusterIDs(lines []*fact.Fact) []Claim {
+	var pairs []string
+	var proofs []*fact.Fact
+	for _, f := range lines {
+		for _, ids := range [][2]fact.ID{{f.Member, f.Cluster}, {f.Peer, f.PeerCluster}} {
+			pair := fmt.Sprintf("%x for member %s", ids[1], w.FormatID(ids[0]))
+			if ids[0] != 0 && ids[1] != 0 && len(pairs) < wording.ListedNamesMax && !slices.Contains(pairs, pair) {
+				pairs, proofs = append(pairs, pair), append(proofs, f)
+			}
+		}
+	}
+	if pairs == nil {
+		return nil
+	}
+	return []Claim{w.claim(proofs, "The logs give the cluster ID %s.", say.List(pairs))}
 }
 
 // commonEnds returns the members that are an end of every connection that some lines name.

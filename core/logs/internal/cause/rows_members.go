@@ -45,7 +45,7 @@ var memberRows = []Row{
 		},
 		Says: "Members of two different clusters tried to talk to each other: their cluster ids differed.",
 		Remedy: []Step{
-			{Text: "Find the member with the other cluster id. Compare `etcdctl endpoint status -w json` of each. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs. Stop that one, keep its data folder, and add its log to this report.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Find the member with the other cluster id. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs."},
+			{Text: "Find the member with the other cluster id. Compare `etcdctl endpoint status -w json` of each. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs. If you have just added the member, check that it was started with `--initial-cluster-state=existing`; without that flag, it starts a cluster of its own. Stop that member, keep its data folder, and add its log to this report.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Find the member with the other cluster id. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs."},
 		},
 	},
 	{

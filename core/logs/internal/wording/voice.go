@@ -15,12 +15,13 @@ type Voice struct {
 	Cluster   *analysis.Cluster
 	Anonymous bool
 	Program   record.Program
-	Files     []string // the name of each file in the report
+	Files     []string     // the name of each file in the report
+	Cited     map[int]bool // the files of which the report has cited a line so far, by their index in Files
 }
 
 // NewVoice returns the voice for a cluster. An anonymous one renames the members, until done is called.
 func NewVoice(d *analysis.Cluster, anonymous bool) (v *Voice, done func()) {
-	v = &Voice{Cluster: d, Anonymous: anonymous, Program: d.Group().Program, Files: FileNames(d.Logs)}
+	v = &Voice{Cluster: d, Anonymous: anonymous, Program: d.Group().Program, Files: FileNames(d.Logs), Cited: map[int]bool{}}
 	if !anonymous {
 		return v, func() {}
 	}
@@ -41,8 +42,10 @@ func (v *Voice) LineOf(f *fact.Fact) recording.Line {
 	return v.LineAt(reading.Position{File: v.Cluster.Logs.Streams[f.Stream].File, Line: f.Line})
 }
 
-// LineAt returns a position as a report cites it. The lines of a file may have been read in another order.
+// LineAt returns a position as a report cites it, and adds its file to Cited. The lines of a file may have been read in
+// another order.
 func (v *Voice) LineAt(p reading.Position) recording.Line {
+	v.Cited[p.File] = true
 	return recording.Line{File: v.Files[p.File], Number: v.Cluster.Logs.Files[p.File].Numbering.InFile(p.Line)}
 }
 
