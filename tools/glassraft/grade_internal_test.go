@@ -59,7 +59,7 @@ func TestGrade(t *testing.T) {
 		{[]string{"-challenge", results, results}, cli.StatusUsage, "", "the folder also has results"},
 		{[]string{"-challenge", filepath.Join(results, "x.txt"), results}, cli.StatusUsage, "", "x.txt: it is a result"},
 		{[]string{"-challenge", course[0].Name + "x", results}, cli.StatusUsage, "", "(did you mean " + course[0].Name + "?)"},
-		{[]string{"-challenge", homework, "-class", class, results}, cli.StatusOK, "These match nobody, and don't count:\n", "2 students: 0 handed in nothing"},
+		{[]string{"-challenge", homework, "-class", class, results}, cli.StatusOK, "These match nobody, and don't count:\n", "2 students: 0 without a result"},
 		{[]string{"-challenge", homework, "-class", class, "-csv", results}, cli.StatusOK, "\nStudent A,007,1,1,\n", "Student B (008): No result was found, but "},
 		{[]string{"-challenge", homework, "-class", class, "-csv", results}, cli.StatusOK, "Student B,008,,0", "\nBefore you import the gradebook:\n  Import “"},
 		{[]string{"-challenge", homework, form}, cli.StatusOK, "\nStudent A ", "Choose the columns with -name-column"},

@@ -57,8 +57,9 @@ func (e entry) isResult() bool { return e.submission != nil && e.submission.resu
 // mayHoldResult reports whether an entry is a result, or could be one if it could be read.
 func (e entry) mayHoldResult() bool { return e.isResult() || e.isDamaged || e.isUnreadable }
 
-// lateMark matches Canvas's mark, and a folder or an archive that is called only "late". Elsewhere the word may be part of a name.
-var lateMark = regexp.MustCompile(`_(LATE|late)_\d|(?i:(^|/)late(\.zip)?/)`)
+// lateMark matches Canvas's mark, which comes first under anonymous grading, and a folder or an archive that is called
+// only "late". Elsewhere the word may be part of a name.
+var lateMark = regexp.MustCompile(`_(LATE|late)_\d|(^|/)LATE_anon_|(?i:(^|/)late(\.zip)?/)`)
 
 // isLate reports whether a platform or a teacher has marked an upload as late.
 func (e entry) isLate() bool { return lateMark.MatchString(e.path) }

@@ -2,6 +2,7 @@ package grade
 
 import (
 	"slices"
+	"strings"
 
 	"glassraft/core/say"
 )
@@ -43,7 +44,11 @@ func (m *match) doubtFittingClues(clues []clue) {
 		hasID := isWholeID && detail.place == c.place
 		if c.fitsNamesakes() && mayNameUploader && !hasID {
 			m.others = union(m.others, c.students)
-			m.doubt(say.Fill("“{name}” fits several students, and only “{detail}” tells them apart.", quoted(c.text), quoted(detail.text)))
+			doubt := say.Fill("“{name}” fits several students, and only “{detail}” tells them apart.", quoted(c.text), quoted(detail.text))
+			if isListOfNames := detail.kind == kindName && strings.Contains(c.text, detail.text); isListOfNames {
+				doubt = say.Fill("“{name}” also fits another student, who may be a partner.", quoted(c.text))
+			}
+			m.doubt(doubt)
 		}
 	}
 	confirms := func(c clue) bool { return c.doubt == "" || c.place != placeResult && c.text != first.text }
@@ -105,7 +110,7 @@ func (r *roster) doubtSigners(m *match, v evidence) {
 func (m *match) disagree(c clue) {
 	m.others = union(m.others, c.students)
 	if c.place != placeResult {
-		m.doubt(say.Fill("It also came with “{name}”.", quoted(c.text)))
+		m.doubt(say.Fill("It also names “{name}”, which may be a partner.", quoted(c.text)))
 	}
 }
 

@@ -26,7 +26,7 @@ func TestDoubtfulCreditGetsANote(t *testing.T) {
 		"a longer name, twice":    {ann, []string{"Mary Ann Lee/Mary Ann Lee.txt"}, "Y-"},
 		"a login far outside":     {"Name,Login\nA B,abe\nC D,new\n", []string{"hw4-abe/new/hw.txt"}, "NN"},
 		"a login in every path":   {"Name,Login\nA B,ab1\nC D,cd1\nE F,new\n", []string{"new uploads/ab1.txt", "new uploads/cd1.txt"}, "yy-"},
-		"a login that is a name":  {"Name,Login\nCarl Hen,chen\nLi Chen,lchen\n", []string{"chen.txt"}, "Y?"},
+		"a login that is a name":  {"Name,Login\nCarl Hen,chen\nLi Chen,lchen\n", []string{"chen.txt"}, "YN"},
 		"another id":              {ann, []string{"0052210-Ann Lee.txt"}, "Y-"},
 		"a classmate's id":        {ann, []string{"0041901_Samuel Roe.txt"}, "NN"},
 		"that id as a folder":     {ann, []string{"0041901/SamuelRoe.txt"}, "NN"},
@@ -38,9 +38,9 @@ func TestDoubtfulCreditGetsANote(t *testing.T) {
 		"a short id in a folder":  {ann, []string{"1042/ann.lee.txt"}, "NN"},
 		"a short id in the file":  {ann, []string{"1042_ann.lee.txt"}, "NN"},
 		"a tutor and a short id":  {ann, []string{"ann.lee/1042_hw.txt"}, "NN"},
-		"a number by chance":      {ann, []string{"ann.lee/room 1042.txt"}, "Y?"},
+		"a number by chance":      {ann, []string{"ann.lee/room 1042.txt"}, "YN"},
 		"an unlike login":         {ann, []string{"Sam Roe (samr)/a"}, "-Y"},
-		"the number of a course":  {chens, []string{"Wei Chen CS 101/a"}, "Y?"},
+		"the number of a course":  {chens, []string{"Wei Chen CS 101/a"}, "YN"},
 		"rounded ids":             {"Name,Student ID\nAnn Lee,2.02302E+11\nAnn Lee,2.02302E+11\n", []string{"Ann Lee/a"}, "NN"},
 		"grades are not teams":    {"Name,Login,HW\nA B,abe,4\nC D,cde,4\nE F,efg,5\n", []string{"efg/hw4.txt"}, "--y"},
 		"ids are not times":       {"Name,Student ID\nA B,2023010001\nC D,2023010002\n", []string{"2023010002.txt"}, "-y"},
@@ -61,7 +61,7 @@ func TestDoubtfulCreditGetsANote(t *testing.T) {
 		require.Contains(t, book.Students[1].Note, "the class list doesn't have", path)
 	}
 	signedByLogin := solvedBy(t, "Sam Roe_7_assignsubmission_file/a", "zodeg")
-	require.Equal(t, "?--Y-", marks(bookOf(t, seminar, signedByLogin...)))
+	require.Equal(t, "N--Y-", marks(bookOf(t, seminar, signedByLogin...)))
 }
 
 func TestNoUncertainCellIsFilled(t *testing.T) {

@@ -307,6 +307,6 @@ func BenchmarkAThousandUploads(b *testing.B) {
 	archive := zipOf(b, uploads...)
 	for b.Loop() {
 		book := bookOf(b, class, "all.zip", archive)
-		require.Equal(b, "1000 students: 0 handed in nothing, 0 to check, 0 results match nobody", book.Summary())
+		require.Equal(b, "1000 students: 0 without a result, 0 to check, 0 results match nobody", book.Summary())
 	}
 }

@@ -160,6 +160,7 @@ func (g *gradebook) grade(i int) table.Student {
 		notes = append(notes, g.describeOthers(i)...)
 	}
 	notes = append(notes, g.describeConcerning(i)...)
+	row.HasResult = slices.ContainsFunc(g.handedIn[i], (*checked).isResult)
 	isUnmatched := func(r *checked) bool { return len(r.match.students) == 0 }
 	row.HasNothing = len(g.handedIn[i]) == 0 && !slices.ContainsFunc(g.concerning[i], isUnmatched)
 	if row.HasNothing && len(g.open) > 0 {
@@ -168,6 +169,7 @@ func (g *gradebook) grade(i int) table.Student {
 	if note := g.describeGroupsResult(i); row.HasNothing && note != "" {
 		row.HasNothing, notes = false, append(notes, note)
 	}
+	row.HasNothing = row.HasNothing && len(g.concerning[i]) == 0 // They may be the partner of a classmate.
 	row.Total, row.NeedsLook = formatPoints(total), len(notes) > 0
 	if row.HasNothing {
 		notes = slices.Insert(notes, 0, say.Text("Handed in nothing."))

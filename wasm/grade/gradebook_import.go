@@ -105,6 +105,10 @@ const exportAgain say.Text = "If you have changed a grade since you exported the
 // Canvas's gradebook_importer.rb, Moodle's load_data.php, importgradeslib.php and locallib.php, and D2L's "Importing grades".
 func (g *gradebook) warnings(book *table.Gradebook) (all []string) {
 	k := g.class
+	if k.platform() == "" {
+		all = append(all, say.Text("This new file is meant for the gradebooks of Canvas and Moodle. "+
+			"For any other system, or for Moodle's grading worksheet, choose a column to fill in your own file."))
+	}
 	for _, a := range g.assignments {
 		switch {
 		case a.rivals != nil:

@@ -123,7 +123,7 @@ func (g *gradebook) describeConcerning(i int) (notes []string) {
 		for _, owner := range r.match.students {
 			names = append(names, g.class.students[owner].label())
 		}
-		notes = append(notes, say.Fill("{source} names this student, but counts for {students}.", r.row.Source, say.List(names)))
+		notes = append(notes, say.Fill("{source} names this student, but counts for {students}. If they worked together, add this student as a partner.", r.row.Source, say.List(names)))
 	}
 	return notes
 }
@@ -131,9 +131,9 @@ func (g *gradebook) describeConcerning(i int) (notes []string) {
 // describeOpen returns the note for a student without a result, if some could be anybody's.
 func (g *gradebook) describeOpen() string {
 	if len(g.open) == 1 {
-		return say.Fill("No result was found, but {source} could be this student's.", g.open[0].row.Source)
+		return say.Fill("No result was found, but it is unclear who handed in {source}.", g.open[0].row.Source)
 	}
-	return say.Fill("No result was found, but one of {count} unclear uploads could be this student's.", len(g.open))
+	return say.Fill("No result was found, but it is unclear who handed in {count} of the uploads.", len(g.open))
 }
 
 // indexPhrases records the phrases of a result's path, row and signature that could be the name of a group. A number or a letter

@@ -57,30 +57,35 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 		"a login in brackets":   {uploads: []string{"Chen, Wei(wchen8)/a/hw.txt", "Wei Chen", "Roe, Sam(sam_roe)/a/hw.txt", ""}, want: "--yy-"},
 		"an id in front":        {uploads: []string{"0041901_hw.txt", "", "60013-hw.txt", ""}, want: "-y-y-"},
 		"a name without spaces": {uploads: []string{"ZoeOdegard4.txt", zoe, "SamRoe.txt", ""}, want: "y--Y-", note: "similar name “SamRoe”"},
-		"part of a login":       {uploads: []string{"wchen33.txt", "", "zodeg.txt", ""}, want: "yNNNN", note: "wchen33.txt could be"},
+		"part of a login":       {uploads: []string{"wchen33.txt", "", "zodeg.txt", ""}, want: "yNNNN", note: "unclear who handed in all.zip/wchen33.txt"},
 		"a friend's result":     {uploads: []string{"Roe_Jane_roe_51/hw.txt", zoe, "wchen3/hw.txt", ""}, want: "Ny--N", note: "so choose whose it is"},
 		"a friend's file":       {uploads: []string{"wchen3/zodeg.txt", "", "roe/hw.txt", ""}, want: "NN--y", note: "both “wchen3” and “zodeg”"},
-		"a platform's record":   {uploads: []string{"HW_roe" + attempt, zoe}, want: "?---Y", note: "but counts for Jane Roe"},
-		"Sakai's record":        {uploads: []string{"HW/Chen, Wei(wchen3)/Submission attachment(s)/a", zoe}, want: "?Y---"},
-		"ILIAS's record":        {uploads: []string{"HW/Abgaben/Chen_Wei_wchen3_51012/a", zoe}, want: "?Y---"},
+		"a platform's record":   {uploads: []string{"HW_roe" + attempt, zoe}, want: "N---Y", note: "but counts for Jane Roe"},
+		"Sakai's record":        {uploads: []string{"HW/Chen, Wei(wchen3)/Submission attachment(s)/a", zoe}, want: "NY---"},
+		"ILIAS's record":        {uploads: []string{"HW/Abgaben/Chen_Wei_wchen3_51012/a", zoe}, want: "NY---"},
 		"only like a record":    {uploads: []string{"HW/Abgaben/Chen_Wei_zodeg_4/a", zoe}, want: "NNN--"},
 		"another's team":        {uploads: []string{"Team Red_zodeg.txt", zoe, "roe.txt", ""}, want: "N-NNy"},
 		"two teams":             {uploads: []string{"Team Red/Team Blue.txt", "", "roe.txt", ""}, want: "NNNNy"},
 		"an id with a decimal":  {class: "Name,ID\nKim Lee,100041.0\nSam Roe,100410.0\n", uploads: []string{"100041.txt", ""}, want: "y-"},
 		"one name twice":        {uploads: []string{"anon_k3_1.txt", zoe, "anon_q8_2.txt", zoe}, want: "YNNNN", note: "2 uploads count for this student"},
 		"a namesake":            {uploads: []string{"Wei Chen_12_assignsubmission_file/a.txt", "Wei Chen"}, want: "-NN--", note: "may be this student's"},
-		"a namesake's own word": {uploads: []string{"Wei Chen/wchen8.txt", "Wei Chen"}, want: "-?Y--", note: "only “wchen8” tells them apart"},
+		"a namesake's own word": {uploads: []string{"Wei Chen/wchen8.txt", "Wei Chen"}, want: "-NY--", note: "only “wchen8” tells them apart"},
 		"an unlisted namesake":  {uploads: []string{"Sam Roe(sroe2)/a", "", "zodeg/a", "", "wchen3/a", ""}, want: "yy-Y-", note: "only by the name"},
 		"a stranger's upload":   {uploads: []string{"Max Muster(mm)/a", zoe, "wchen3/a", ""}, want: "Yy---", note: "only by the name “Zoë Ødegård” in the result"},
 		"a teacher's folder":    {uploads: []string{"roe/zodeg.txt", "", "roe/wchen3.txt", ""}, want: "yy---"},
 		"the only uploader":     {uploads: []string{"roe/a.txt", zoe, "roe/b.txt", zoe}, want: "N---N"},
 		"an assignment's id":    {uploads: []string{"zodeg/88120.txt", "", "wchen3-88120.txt", ""}, want: "yy---"},
-		"an id in two roles":    {uploads: []string{"0041872_0088120.txt", "", "0088120_0041901.txt", ""}, want: "Y?--Y"},
+		"an id in two roles":    {uploads: []string{"0041872_0088120.txt", "", "0088120_0041901.txt", ""}, want: "YN--Y"},
 		"a login with a bar":    {uploads: []string{"HW3_sam_roe" + attempt, ""}, want: "---y-"},
 		"a late upload":         {uploads: []string{"roesam_LATE_11_5001_a.txt", "Sam Roe"}, want: "---Y-", note: "marked as late"},
-		"a team":                {uploads: []string{"Team Blue_305_assignsubmission_file/a.txt", zoe}, want: "YY---", note: "each member of “Team Blue”"},
-		"a team in any folder":  {uploads: []string{"teamred 41872/a.txt", "", "roe/a.txt", ""}, want: "--YYy"},
-		"a team's folder":       {uploads: []string{"Team Blue/a.txt", zoe, "Team Blue/wchen3.txt", "", "Team Red/b.txt", "Sam Roe"}, want: "YyNY-"},
+		"a late anonymous one":  {uploads: []string{"LATE_anon_k2M9q_20849024_hw.txt", "Sam Roe"}, want: "---Y-", note: "marked as late"},
+		"a name with a modifier letter": {
+			class:   "Student,ID,SIS User ID,SIS Login ID,Section\nジョーンズ メアリー,51013,,,A\n山田 花子,51014,,,A\n",
+			uploads: []string{"ジョーンズメアリー_LATE_51013_20849025_hw.txt", "山田 花子"}, want: "YN",
+		},
+		"a team":               {uploads: []string{"Team Blue_305_assignsubmission_file/a.txt", zoe}, want: "YY---", note: "each member of “Team Blue”"},
+		"a team in any folder": {uploads: []string{"teamred 41872/a.txt", "", "roe/a.txt", ""}, want: "--YYy"},
+		"a team's folder":      {uploads: []string{"Team Blue/a.txt", zoe, "Team Blue/wchen3.txt", "", "Team Red/b.txt", "Sam Roe"}, want: "YyNY-"},
 		"an archive like an attempt": {
 			archive: "gradebook_CS451-F26_Raft_2026-10-12-09-30-05.zip",
 			uploads: []string{"HW_zodeg" + attempt, "", "HW_wchen8" + attempt, ""}, want: "y-y--",
@@ -130,16 +135,16 @@ func TestARowThatNamesTwoStudentsGivesBothANote(t *testing.T) {
 	t.Parallel()
 	const class = "Name,Login,Email\nAnn Lee,alee,alee@x.org\nSam Roe,sroe,sroe@x.org\nJane Fox,lee,fox@x.org\n"
 	for name, row := range map[string]struct{ header, cells, want string }{
-		"two columns of names":     {"Student 1,Student 2", "Ann Lee,Sam Roe", "Y?-"},
-		"a partner's login":        {"Name,Partner", "Ann Lee,sroe", "Y?-"},
+		"two columns of names":     {"Student 1,Student 2", "Ann Lee,Sam Roe", "YN-"},
+		"a partner's login":        {"Name,Partner", "Ann Lee,sroe", "YN-"},
 		"a nickname":               {"Name,Thanks to", "Annie,Sam Roe", "NNN"},
 		"only unknown headings":    {"Vinur,Nafn", "Sam Roe,Annie", "NNN"},
 		"another's address":        {"Email,Name", "alee@x.org,Sam Roe", "NN-"},
 		"only another's name":      {"Who sat next to you?", "Sam Roe", "NNN"},
 		"a reviewer's address":     {"Reviewer's email,Name", "sroe@x.org,Annie", "NNN"},
 		"a neighbour's address":    {"Neighbour's email,Name", "sroe@x.org,Annie", "NNN"},
-		"a remark":                 {"Name,Remarks", "Ann Lee,Partner: Sam Roe", "Y?-"},
-		"two names in one cell":    {"Email,Name", "alee@x.org,Ann Lee and Sam Roe", "Y?-"},
+		"a remark":                 {"Name,Remarks", "Ann Lee,Partner: Sam Roe", "YN-"},
+		"two names in one cell":    {"Email,Name", "alee@x.org,Ann Lee and Sam Roe", "YN-"},
 		"a partner from elsewhere": {"Name,Partner", "Ann Lee,Kim Park", "y--"},
 		"a last name as a login":   {"Last name,Time,First name", "Lee,21:00,Ann", "y--"},
 	} {
@@ -168,7 +173,7 @@ func TestFilesThatNoStudentHasHandedInArePassedOver(t *testing.T) {
 	const class = "Name,Login,HW\nAnn Lee,alee,\nSam Roe,sroe,\nJane Fox,jfox,\n"
 	everybodys := slices.Concat(solvedBy(t, "alee/files/hw.txt", ""), []string{"alee/notes.txt", "Thanks", "sroe/notes.txt", "", "jfox/notes.txt", "\n"})
 	book := bookOf(t, class, "all.zip", zipOf(t, append(everybodys, "list.csv", strings.ReplaceAll(class, ",", ";"))...))
-	require.Equal(t, "3 students: 2 handed in nothing, 0 to check, 0 results match nobody", book.Summary())
+	require.Equal(t, "3 students: 2 without a result, 0 to check, 0 results match nobody", book.Summary())
 
 	require.Equal(t, "yNN", marks(bookOf(t, class, append(solvedBy(t, "alee/hw.txt", ""), "sroe/hw.txt", "", "jfox/hw.txt", "")...)), "failed uploads")
 	require.Len(t, bookOf(t, class, append(everybodys, "list.csv", strings.ReplaceAll(class, "Fox", "Ray"))...).Unmatched, 1, "another list")
@@ -181,7 +186,7 @@ func TestAnUnreadableFileComesFirstAndCouldBeAnybodys(t *testing.T) {
 	book := bookOf(t, seminar, "all.zip", cut)
 	require.Equal(t, "NNNNN", marks(book))
 	require.Contains(t, book.Unmatched[0].Why, "it is a damaged archive")
-	require.True(t, strings.HasPrefix(book.Summary(), "1 file or link can't be read. 5 students: 0 handed in nothing"))
+	require.True(t, strings.HasPrefix(book.Summary(), "1 file or link can't be read. 5 students: 5 without a result"))
 	require.Equal(t, "N----", marks(bookOf(t, seminar, "zodeg.zip", cut)))
 }
 

@@ -21,8 +21,8 @@ var (
 	// Sam Roe_17_assignsubmission_file/, or the same in front of the file's name
 	moodlePath = regexp.MustCompile(`^(.*?)_?(\d*)_assignsubmission_`)
 	// roesam_LATE_34093_20849023_hw.txt, roesam_34093_text.html, or roesam34093_question_12_345_hw.txt from a quiz
-	canvasPath     = regexp.MustCompile(`^([\p{Ll}\p{Lo}\pM\d_-]*?)(?:_LATE|_late)?_(\d+)_(?:\d{3,}_.*|(?:text|link)\.html)$`)
-	canvasQuizPath = regexp.MustCompile(`^([\p{Ll}\p{Lo}\pM_-]+)(\d+)_question_\d+_\d+_`)
+	canvasPath     = regexp.MustCompile(`^([\p{Ll}\p{Lm}\p{Lo}\pM\d_-]*?)(?:_LATE|_late)?_(\d+)_(?:\d{3,}_.*|(?:text|link)\.html)$`)
+	canvasQuizPath = regexp.MustCompile(`^([\p{Ll}\p{Lm}\p{Lo}\pM_-]+)(\d+)_question_\d+_\d+_`)
 	// HW3_sroe_attempt_2026-10-05-15-14-10_hw.txt; the word "attempt" may be translated
 	blackboardPath = regexp.MustCompile(`^.*?_([^_]+)_[\pL ]+_\d{4}(?:-\d\d){5}`)
 	// 34093-8812 - Sam Roe - Oct 5, 2026 314 PM

@@ -84,7 +84,8 @@ type Student struct {
 	Scores     []string // for each challenge: its points, "0", or "" if there is no result
 	Total      string
 	Note       string
-	HasNothing bool // the student has handed in nothing, and no unclear upload could be theirs
+	HasResult  bool // at least one result counts for the student
+	HasNothing bool // the student has handed in nothing, no upload names them, and no unclear upload could be theirs
 	NeedsLook  bool // the note says what the teacher should check
 }
 
@@ -106,14 +107,14 @@ func (s *Student) Cells() []string {
 func (g *Gradebook) Summary() string {
 	var missing, doubtful int
 	for i := range g.Students {
-		if g.Students[i].HasNothing {
+		if !g.Students[i].HasResult {
 			missing++
 		}
 		if g.Students[i].NeedsLook {
 			doubtful++
 		}
 	}
-	summary := say.Fill("{students}: {missing} handed in nothing, {doubtful} to check, {unmatched}",
+	summary := say.Fill("{students}: {missing} without a result, {doubtful} to check, {unmatched}",
 		say.Count(len(g.Students), "{n} student", "{n} students"), missing, doubtful,
 		say.Count(len(g.Unmatched), "{n} result matches nobody", "{n} results match nobody"))
 	return withUnreadable(g.Unreadable, summary)
