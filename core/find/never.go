@@ -34,6 +34,10 @@ type T interface {
 // first, the condition can never hold, it names a node that no run had or a value that the machine can't tell, or the
 // machine rejects every request.
 //
+// If the condition has violated(P), and the world doesn't check the property P at all, the error names the field to
+// set: World.Model for the Linearizability of your own state machine, World.Machine for Determinism and Snapshot
+// Restore, and World.Config.CheckSteps for a rule for single steps. The condition "not safe" needs none of them.
+//
 // Never logs the coverage of the runs, after any error. If it finds nothing, it logs their depth, and warns if they
 // tested next to nothing. It also logs which checks were off or undecided: for a state machine of your own,
 // linearizability is checked only with World.Model.
@@ -49,7 +53,7 @@ func Never(t T, w World, runs int, condition string) {
 		return
 	}
 	watched := watchedCondition{condition: c}
-	if err := watched.checkPossible(); err != nil {
+	if err := cmp.Or(watched.checkPossible(), w.Validate(), w.checkProperties(w.Config, propertiesIn(c))); err != nil {
 		t.Errorf("%v", err)
 		return
 	}
@@ -165,8 +169,11 @@ func (w World) logLink(t T, text string, c script.Condition) {
 // NeverAgain plays a script that Never has printed, with the world's Machine, State, Model and Retries. It reports an
 // error if the condition in the script's last line holds at any moment, or if a command fails. So it fails until
 // the bug is fixed. If the script doesn't end with an expect, the condition is "not safe or any.panic != none".
-// Like Never, it reports an error if nothing was tested, and logs which checks were off or incomplete. The world may
-// leave out Config, Nodes and Events.
+// The world may leave out Config, Nodes and Events.
+//
+// Like Never, it reports an error if the condition could not have held, and logs which checks were off or incomplete.
+// It also reports an error if one of the expect lines at the script's end has violated(P), and the world doesn't check
+// the property P at all. So use the world that found the bug.
 func NeverAgain(t T, w World, text string) {
 	t.Helper()
 	file, err := script.Parse(unindented(text))
@@ -177,13 +184,19 @@ func NeverAgain(t T, w World, text string) {
 		t.Errorf("%v", err)
 		return
 	}
-	c := cutCondition(file)
+	c, properties := cutCondition(file)
 	if len(file.Commands) == 0 {
 		t.Errorf("the script has no commands to play")
 		return
 	}
+	if slices.ContainsFunc(properties, check.Property.IsStepRule) { // Never leaves the option out if the bug shows anyway.
+		file.Config.CheckSteps = file.Config.CheckSteps || w.Config.CheckSteps
+	}
+	if strings.Contains(text, panicInGet) {
+		properties = slices.DeleteFunc(properties, func(p check.Property) bool { return p == check.Linearizability })
+	}
 	watched := watchedCondition{condition: c}
-	if err := watched.checkPossible(); err != nil {
+	if err := cmp.Or(watched.checkPossible(), w.checkProperties(file.Config, properties)); err != nil {
 		t.Errorf("%v", err)
 		return
 	}
@@ -209,6 +222,10 @@ func NeverAgain(t T, w World, text string) {
 	}
 }
 
+// panicInGet is in the say line of a script that Never prints for a panic in Get. Such a script expects a violation of
+// Linearizability, but needs no model to show it.
+const panicInGet = "the state machine panicked in Get"
+
 // unindented removes the indentation of a text's first line from all lines, because go test indents what it prints.
 func unindented(text string) string {
 	text = strings.TrimLeft(text, "\r\n")
@@ -216,8 +233,9 @@ func unindented(text string) string {
 	return strings.TrimRight(strings.ReplaceAll(text[len(indent):], "\n"+indent, "\n"), " \t")
 }
 
-// cutCondition removes the expectations at the end of a script, which describe the failure, and returns the last one.
-func cutCondition(file *script.File) script.Condition {
+// cutCondition removes the expectations at the end of a script, which describe the failure. It returns the last one,
+// and the properties that any of them names.
+func cutCondition(file *script.File) (c script.Condition, properties []check.Property) {
 	c, err := script.ParseCondition("not safe or any.panic != none")
 	if err != nil {
 		panic("invariant: " + err.Error())
@@ -233,12 +251,13 @@ func cutCondition(file *script.File) script.Condition {
 	for i, command := range slices.Backward(file.Commands) {
 		expect, is := command.Action.(script.Expect)
 		if !is {
-			return c
+			break
 		}
 		if i == last {
 			c = expect.Condition
 		}
+		properties = append(properties, propertiesIn(expect.Condition)...)
 		file.Commands = file.Commands[:i]
 	}
-	return c
+	return c, properties
 }

@@ -5,8 +5,11 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/internal/condition"
 	"glassraft/core/script"
+	"glassraft/fsm"
 )
 
 // watchedCondition is a condition that a test expects never to hold. That proves nothing if it couldn't have held.
@@ -49,6 +52,35 @@ func (w *watchedCondition) checkTested() error {
 	}
 	if !w.sawNodes.Load() {
 		return fmt.Errorf("%v: not all of this was tested: no run had %v", w.condition, w.condition.LastNode())
+	}
+	return nil
+}
+
+// propertiesIn returns each property P that a condition names in violated(P).
+func propertiesIn(c script.Condition) []check.Property { return condition.Condition(c).Properties() }
+
+// checkProperties returns an error if the world doesn't check one of the properties at all. The error names the field
+// that would turn the check on.
+func (w World) checkProperties(config core.Config, properties []check.Property) error {
+	isKV := config.Machine == core.MachineKV
+	if w.Machine != nil {
+		_, isKV = w.Machine().(*fsm.KV)
+	}
+	for _, p := range properties {
+		var missing string
+		switch needsModel := p == check.Linearizability && !isKV; {
+		case needsModel && w.Machine == nil:
+			missing = "World.Machine and World.Model"
+		case needsModel && w.Model.Init == nil:
+			missing = "World.Model"
+		case (p == check.Determinism || p == check.SnapshotRestore) && w.Machine == nil:
+			missing = "World.Machine"
+		case p.IsStepRule() && !config.CheckSteps:
+			missing = "World.Config.CheckSteps"
+		default:
+			continue
+		}
+		return fmt.Errorf("violated(%v) can't be checked: set %s", p, missing)
 	}
 	return nil
 }

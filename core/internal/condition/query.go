@@ -74,6 +74,19 @@ func (e expression) mentions(words []string) bool {
 	return slices.ContainsFunc(e.parts, func(part expression) bool { return part.mentions(words) })
 }
 
+// Properties returns each property P that the condition names in violated(P).
+func (c Condition) Properties() (list []check.Property) {
+	for _, o := range []operand{c.root.comparison.left, c.root.comparison.right} {
+		if o.subject != nil && o.subject.argument == propertyArgument {
+			list = append(list, check.Property(o.argument.number))
+		}
+	}
+	for _, part := range c.root.parts {
+		list = append(list, Condition{root: part}.Properties()...)
+	}
+	return list
+}
+
 // Alternatives returns the operands of an "or", or else the condition itself.
 func (c Condition) Alternatives() (list []Condition) {
 	if c.root.connective != connectiveOr {

@@ -1,0 +1,93 @@
+package find_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/find"
+	"glassraft/fsm"
+)
+
+func TestAConditionMustNameOnlyPropertiesThatTheWorldChecks(t *testing.T) {
+	t.Parallel()
+	withoutMachine := func(w *find.World) { w.Machine = nil }
+	withKV := func(w *find.World) { w.Machine = func() fsm.StateMachine { return fsm.NewKV() } }
+	withoutSteps := func(w *find.World) { w.Config.CheckSteps = false }
+	stepRule := check.StepRules()[0].String()
+	for name, row := range map[string]struct {
+		world             find.World
+		property, missing string
+	}{
+		"no model":                   {lockWorld(""), "Linearizability", "World.Model"},
+		"a model":                    {lockWorld("", withModel), "Linearizability", ""},
+		"the built-in model":         {find.Usual(), "Linearizability", ""},
+		"the store as Machine":       {lockWorld("", withKV, func(w *find.World) { w.Requests = nil }), "Linearizability", ""},
+		"no machine to restore":      {lockWorld("", withoutMachine), "Snapshot Restore", "World.Machine"},
+		"no machine to compare":      {lockWorld("", withoutMachine), "Determinism", "World.Machine"},
+		"a machine":                  {lockWorld(""), "Snapshot Restore", ""},
+		"no checks of single steps":  {lockWorld("", withoutSteps), stepRule, "World.Config.CheckSteps"},
+		"checks of single steps":     {lockWorld(""), stepRule, ""},
+		"a property checked in part": {lockWorld(""), "Exactly Once", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			violated := "violated(" + row.property + ")"
+			const start = singleLeader + "propose 1 lock a\nstabilize\n"
+			searched, last, earlier := &listener{T: t}, &listener{T: t}, &listener{T: t}
+			find.Never(searched, row.world, 1, "term > 1000 or not "+violated+" = 0")
+			find.NeverAgain(last, row.world, start+"expect "+violated+" > 0\n")
+			find.NeverAgain(earlier, row.world, start+"expect "+violated+" > 0\nexpect "+failure+"\n")
+			for _, test := range []*listener{searched, last, earlier} {
+				if row.missing == "" {
+					require.Empty(t, test.errors)
+				} else {
+					require.Contains(t, test.errors, violated+" can't be checked: set "+row.missing)
+				}
+			}
+		})
+	}
+}
+
+func TestTheBuiltInAppenderHasNoModel(t *testing.T) {
+	t.Parallel()
+	const condition, want = "violated(Linearizability) > 0", "set World.Machine and World.Model"
+	w, test := find.Usual(), &listener{T: t}
+	find.NeverAgain(test, w, "glassraft 1\nconfig machine=appender\nadd-nodes 1 voters=(1)\nexpect "+condition)
+	require.Contains(t, test.errors, want)
+	w.Config.Machine = core.MachineAppender
+	require.Contains(t, never(t, w, condition).errors, want)
+}
+
+// Never leaves check-steps out of a script that fails without it, even if the condition names a rule for single steps.
+func TestNeverAgainChecksSingleStepsIfTheWorldOrTheScriptDoes(t *testing.T) {
+	t.Parallel()
+	end := "add-nodes 1 voters=(1)\nexpect violated(" + check.StepRules()[0].String() + ") > 0\n"
+	find.NeverAgain(t, find.Usual(), "glassraft 1\n"+end)
+	find.NeverAgain(t, find.World{}, "glassraft 1\nconfig check-steps=true\n"+end)
+}
+
+// unreadable is a store whose Get panics if the key has a value.
+type unreadable struct{ *fsm.KV }
+
+func (u unreadable) Get(key string) (string, bool) {
+	if _, has := u.KV.Get(key); has {
+		panic("unreadable")
+	}
+	return "", false
+}
+
+// A panic in Get violates Linearizability even without a model.
+func TestTheScriptOfAPanicInGetNeedsNoModel(t *testing.T) {
+	t.Parallel()
+	w, test := find.Usual(), &listener{T: t}
+	w.Machine = func() fsm.StateMachine { return unreadable{fsm.NewKV()} }
+	text := scriptOf(t, w)
+	require.Contains(t, text, "expect violated(Linearizability) > 0")
+	find.NeverAgain(test, w, text)
+	require.Contains(t, test.errors, "panicked in Get")
+	w.Machine = func() fsm.StateMachine { return &store{KV: fsm.NewKV()} }
+	find.NeverAgain(t, w, text)
+}
