@@ -39,7 +39,7 @@ func (c *Cluster) finishTest() {
 	// A test may send invalid requests on purpose, but not through simulated clients.
 	if err := c.machine.CheckAccepted(); err != nil && len(c.cluster().Clients()) > 0 {
 		c.markFailed()
-		c.t.Errorf("%v; the clients of add-clients send only key-value commands", err)
+		c.t.Errorf("nothing was tested: %v; the clients of add-clients send only key-value commands", err)
 		return
 	}
 	for _, gap := range c.gaps() {

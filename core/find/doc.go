@@ -12,6 +12,7 @@
 //	func TestMachine(t *testing.T) {
 //		world := find.Usual()
 //		world.Machine = func() fsm.StateMachine { return &machine{} }
+//		world.Requests = []string{"push a", "push b", "pop"} // requests that it accepts
 //		find.Never(t, world, 200, "not safe or any.panic != none")
 //	}
 //

@@ -85,8 +85,8 @@ func (l *workload) check(t T, c script.Condition) error {
 		return err
 	case bugKindOf(l.run) != bugKind{}:
 		t.Logf("note: the checks on a single node ended at a fault that the condition doesn't cover: %s", describeFailure(l.run))
-	case l.sequence == nil:
-		return l.run.machine.CheckAccepted()
+	case l.sequence == nil && l.run.machine.CheckAccepted() != nil:
+		return fmt.Errorf("nothing was tested: %w; list valid requests in World.Requests", l.run.machine.CheckAccepted())
 	}
 	return nil
 }

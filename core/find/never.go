@@ -13,6 +13,7 @@ import (
 	"glassraft/core/internal/pagelink"
 	"glassraft/core/internal/stack"
 	"glassraft/core/script"
+	"glassraft/fsm"
 )
 
 // T is the part of *testing.T that Never uses.
@@ -173,7 +174,8 @@ func (w World) logLink(t T, text string, c script.Condition) {
 //
 // Like Never, it reports an error if the condition could not have held, and logs which checks were off or incomplete.
 // It also reports an error if one of the expect lines at the script's end has violated(P), and the world doesn't check
-// the property P at all. So use the world that found the bug.
+// the property P at all. So use the world that found the bug. If the state machine rejects every request, NeverAgain
+// only logs a note, because rejecting them may be the fix.
 func NeverAgain(t T, w World, text string) {
 	t.Helper()
 	file, err := script.Parse(unindented(text))
@@ -219,6 +221,21 @@ func NeverAgain(t T, w World, text string) {
 		for _, gap := range append(played.Gaps(), played.RecoveryGaps()...) {
 			t.Logf("note: %s", gap.Reason)
 		}
+		w.logRejection(t, file, r)
+	}
+}
+
+// logRejection logs a note if the state machine rejected every request in a script's run.
+func (w World) logRejection(t T, file *script.File, r *Run) {
+	t.Helper()
+	hint := ""
+	if w.Machine == nil && file.Config.Machine == core.MachineKV {
+		// Only a run with World.Machine records the responses, so play the script again with the store in that role.
+		w.Machine, hint = func() fsm.StateMachine { return fsm.NewKV() }, "; World.Machine is not set"
+		r, _, _ = reach(w.machine(), file, func(*Run) bool { return false }, 1)
+	}
+	if r != nil && r.machine.CheckAccepted() != nil {
+		t.Logf("note: %v%s", r.machine.CheckAccepted(), hint)
 	}
 }
 

@@ -91,3 +91,35 @@ func TestTheScriptOfAPanicInGetNeedsNoModel(t *testing.T) {
 	w.Machine = func() fsm.StateMachine { return &store{KV: fsm.NewKV()} }
 	find.NeverAgain(t, w, text)
 }
+
+// Rejecting a request may be the fix for a bug, so it doesn't fail the test.
+func TestNeverAgainNotesThatEveryRequestWasRejected(t *testing.T) {
+	t.Parallel()
+	const note = "note: the state machine rejected every request that could change it, such as \"lock a\""
+	refusing := find.World{Machine: func() fsm.StateMachine { return &refuser{} }}
+	for name, row := range map[string]struct {
+		world          find.World
+		requests, want string
+	}{
+		"your own machine":        {refusing, "propose 1 get a\npropose 1 lock a\npropose 1 get b\n", note},
+		"the built-in store":      {find.World{}, "propose 1 get a\npropose 1 lock a\n", note + ".*; World.Machine is not set"},
+		"one request is accepted": {find.World{}, "propose 1 lock a\npropose 1 set a 1\n", "^$"},
+		"there is no request":     {find.World{}, "", "^$"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			test := &listener{T: t}
+			find.NeverAgain(test, row.world, singleLeader+row.requests+"stabilize\n")
+			require.Empty(t, test.errors)
+			require.Regexp(t, row.want, test.logs)
+		})
+	}
+}
+
+func TestNeverPointsToRequestsIfEveryRequestWasRejected(t *testing.T) {
+	t.Parallel()
+	w := find.Usual()
+	w.Machine = func() fsm.StateMachine { return &refuser{} }
+	test := never(t, w, failure)
+	require.Contains(t, test.errors, "World.Requests")
+	require.NotContains(t, test.errors, " get ", "a read can't change the state")
+}
