@@ -6,6 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/condition"
+	"glassraft/core/internal/english"
 	"glassraft/core/internal/machine"
 	"glassraft/core/internal/session"
 	"glassraft/core/script"
@@ -28,7 +29,7 @@ func (w World) exerciseMachine(t T, c script.Condition, searched Result) (passed
 		t.Errorf("%v", err)
 		return false
 	}
-	t.Logf("%d requests on a single node", len(mix.inputs))
+	t.Logf("%s on a single node", english.Count(len(mix.inputs), "request"))
 	checker, err := mix.checkSequences(t, c, max(searched.Runs, sequencesMin))
 	if err != nil {
 		t.Errorf("%v", err)
@@ -79,8 +80,8 @@ func (l *workload) check(t T, c script.Condition) error {
 		if err != nil {
 			found = err.Error()
 		}
-		return fmt.Errorf("%s after %d requests on a single node. This script shows the bug of the state machine:%s\n\n%s",
-			found, len(l.inputs), onNewLines(panicStack(l.run)), text)
+		return fmt.Errorf("%s after %s on a single node. This script shows the bug of the state machine:%s\n\n%s",
+			found, english.Count(len(l.inputs), "request"), onNewLines(panicStack(l.run)), text)
 	case err != nil:
 		return err
 	case bugKindOf(l.run) != bugKind{}:

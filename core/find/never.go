@@ -10,6 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
+	"glassraft/core/internal/english"
 	"glassraft/core/internal/pagelink"
 	"glassraft/core/internal/stack"
 	"glassraft/core/script"
@@ -75,7 +76,7 @@ func Never(t T, w World, runs int, condition string) {
 	if result.Found[0].Seed != 0 {
 		w.reportFound(t, result.Found[0], c, &failures)
 	} else if result.Runs < runs {
-		t.Errorf("the search ended after %d of %d runs: %v", result.Runs, runs, t.Context().Err())
+		t.Errorf("the search ended after %d of %s: %v", result.Runs, english.Count(runs, "run"), t.Context().Err())
 	} else if err := watched.checkTested(); err != nil {
 		t.Errorf("%v", err)
 	} else if w.Machine != nil && !w.exerciseMachine(t, c, result) {
@@ -91,7 +92,7 @@ func (w World) logResult(t T, result Result, c script.Condition) {
 	if result.Found[0].Seed == 0 { // a find ends the search, however shallow it was until then
 		depth = cmp.Or(result.Coverage.Depth(), shallowWarning+"the runs ended as soon as they were set up\n")
 	}
-	t.Logf("%d runs with %d events\n%v%s", result.Runs, result.Events, result.Coverage, depth)
+	t.Logf("%s with %s\n%v%s", english.Count(result.Runs, "run"), english.Count(result.Events, "event"), result.Coverage, depth)
 	for _, warning := range c.Fixed() {
 		t.Logf("note: %s", warning)
 	}
@@ -107,6 +108,9 @@ func (w World) logResult(t T, result Result, c script.Condition) {
 	}
 	if w.Machine != nil && result.Coverage[checksOwnMachine] > 0 {
 		t.Logf("note: set World.Model to have the answers of your state machine judged")
+		if !w.Retries {
+			t.Logf("note: set World.Retries to have retried requests checked, if the state machine has sessions")
+		}
 	}
 	for _, fault := range result.KnownFaults() {
 		t.Logf("note: %v", fault)

@@ -89,8 +89,8 @@ func (t *transcript) Errorf(format string, args ...any) { t.Logf(format, args...
 func TestNeverPrintsTheFailureBeforeTheStatistics(t *testing.T) {
 	t.Parallel()
 	for name, row := range map[string]struct{ condition, want string }{
-		"the condition holds": {"S1.role = leader", `^S1.role = leader in run 1\. (?s:.*)\nexpect S1.role = leader\n+To see event .*\nhttp.*#run2\..*\n1 runs with `},
-		"no run has the node": {"S7.term > 1000", `^.*S7.*\n1 runs with `},
+		"the condition holds": {"S1.role = leader", `^S1.role = leader in run 1\. (?s:.*)\nexpect S1.role = leader\n+To see event .*\nhttp.*#run2\..*\n1 run with `},
+		"no run has the node": {"S7.term > 1000", `^.*S7.*\n1 run with `},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := find.Usual()
@@ -100,4 +100,10 @@ func TestNeverPrintsTheFailureBeforeTheStatistics(t *testing.T) {
 			require.Regexp(t, row.want, test.text)
 		})
 	}
+}
+
+func TestNeverSuggestsRetriesAlongWithAModel(t *testing.T) {
+	t.Parallel()
+	require.Contains(t, never(t, lockWorld(""), failure).logs, "set World.Retries")
+	require.NotContains(t, never(t, lockWorld("", withRetries), failure).logs, "set World.Retries")
 }
