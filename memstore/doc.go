@@ -28,6 +28,9 @@
 // silently erases the term and the vote. Saving an empty snapshot fails if the store has a snapshot, and silently
 // erases the log and the membership if it doesn't.
 //
+// Call [Store.Compact] only after Advance, or raft may panic. For each MsgSnap that you send, call ReportSnapshot
+// once it has arrived or is lost. Otherwise a follower whose snapshot was lost may never catch up.
+//
 // # Bootstrapping a cluster
 //
 // Give every initial member the same snapshot at index 1, with the voters and your state machine's initial state:

@@ -8,9 +8,11 @@ import (
 )
 
 // Compact drops the entry at index and all earlier ones (Raft paper §7). The
-// caller must have applied them, and must have a snapshot for nodes that still
-// need them. Within the log it does the same as PurgeTo. It is a method of
-// raft.MemoryStorage.
+// caller must have applied them and called Advance, because until then raft may
+// still read them, and panics if they are gone. With AsyncStorageWrites, raft
+// must have stepped the MsgStorageApplyResp instead. The caller must also have a
+// snapshot for nodes that still need the entries. Within the log, Compact does
+// the same as PurgeTo. It is a method of raft.MemoryStorage.
 //
 // It returns raft.ErrCompacted if index has been purged already, and an error
 // that wraps ErrOutOfRange if index is beyond the last entry. Either way,
