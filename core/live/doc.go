@@ -16,7 +16,8 @@
 // make retries safe in that case too, start each request with a client name, which identifies its session, and a
 // sequence number, as in "@alice/1 append x a", and resend it unchanged until a node responds. [fsm.KV] executes such a
 // request only once. So does your own state machine, if its Apply calls [fsm.ParseRequest] and then
-// [fsm.Sessions.Once]. For binary commands, build the [fsm.Request] yourself.
+// [fsm.Sessions.Once]. ParseRequest accepts only text. For binary commands, encode the client name and the sequence
+// number in your own format, decode the request yourself in Apply, and pass an [fsm.Request] to Once.
 //
 // Check the response too. If the state machine rejects a request, the error is nil and the status is [fsm.StatusError].
 // This happens if a client's name is longer than [fsm.ClientBytesMax] (a UUID is too long). It also happens to every

@@ -27,18 +27,8 @@
 //
 // # Decisions
 //
-// These are the decisions with the short names of their checks, in the library's order:
+// [DecisionKind] lists the kinds of decisions, and [CheckKind] the checks that they consist of.
 //
-//   - a heartbeat, or a message from an old term: term.
-//   - a vote or a pre-vote: term, vote free, last term, length; with CheckQuorum also the leader's lease.
-//   - an election: votes.
-//   - an append request: term, previous entry, later entries.
-//   - a commit: copies, own term.
-//   - a read: commit in own term, confirmations or the lease, applied.
-//   - sending a snapshot: follower behind, next entry kept.
-//   - accepting a snapshot: term, past the commit index.
-//   - CheckQuorum: voters heard from.
-//
-// If the checks don't lead to what the library did, there is no decision. That happens when one event holds two decisions of the
-// same kind, or a lost disk has put followers ahead of their leader. A proposal that a leader drops has none either.
+// If the checks don't lead to what the library did, there is no decision. That happens when one event holds two
+// decisions of the same kind, or a lost disk has put followers ahead of their leader.
 package view
