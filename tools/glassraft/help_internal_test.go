@@ -97,3 +97,8 @@ func TestZshAndFishGetFlagsAndNames(t *testing.T) {
 	require.Equal(t, cli.StatusUsage, program.Run(t.Context(), []string{"completion"}, io.Discard, io.Discard))
 	require.Equal(t, cli.StatusUsage, program.Run(t.Context(), []string{"completion", "csh"}, io.Discard, io.Discard))
 }
+
+func TestTheHelpOfFindGivesOneDefaultForNodes(t *testing.T) {
+	t.Parallel()
+	require.Contains(t, printed(t, "help", "find"), "number of nodes (default 3 to 5, or 3 with -plain or -depth)\n")
+}

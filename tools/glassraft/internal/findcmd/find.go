@@ -89,7 +89,8 @@ func prepareFind(flags *flag.FlagSet) cli.RunFunc {
 	f := &findCommand{stdin: os.Stdin, world: usual}
 	flags.IntVar(&f.search.Runs, "runs", 5000, "`number` of runs")
 	flags.IntVar(&f.world.Events, "events", usual.Events, "`number` of events in each run; unless you set it, a run that reaches something new gets up to twice as many")
-	flags.IntVar(&f.world.Nodes, "nodes", usual.Nodes, "`number` of nodes; unless you set it, random runs have three to five")
+	flags.IntVar(&f.world.Nodes, "nodes", usual.Nodes, "`number` of nodes")
+	flags.Lookup("nodes").DefValue = "3 to 5, or 3 with -plain or -depth"
 	flags.IntVar(&f.world.Clients, "clients", usual.Clients, "`number` of clients")
 	flags.Func("weather", "how often nodes crash and the network fails, like hostility in a script; each run draws one of these `levels` (default calm,lossy,rough,cruel)", f.setWeather)
 	flags.Func("surprises", "a surprise is a rare event, such as a membership change or a torn write. Each run draws one of these `numbers`: with 20, one event in 20 is a surprise, and with 0 none is (default 0,100,20,5)", f.setSurprises)
