@@ -27,7 +27,7 @@ func TestRunWithoutWork(t *testing.T) {
 		wantOut    string
 		wantErr    string
 	}{
-		{"nothing", nil, cli.StatusUsage, "", "usage: go run ./tools/glassraft SUBCOMMAND"},
+		{"nothing", nil, cli.StatusUsage, "", "usage: glassraft SUBCOMMAND"},
 		{"help", []string{"help"}, cli.StatusOK, "build      write the page into a folder", ""},
 		{"help of no subcommand", []string{"help", "me"}, cli.StatusOK, "build      write the page into a folder", ""},
 		{"help as a flag", []string{"-h"}, cli.StatusOK, "serve the page on this machine", ""},
@@ -37,7 +37,7 @@ func TestRunWithoutWork(t *testing.T) {
 		{"help of build", []string{"build", "-h"}, cli.StatusOK, "-brotli quality", ""},
 		{"a slip", []string{"sevre"}, cli.StatusUsage, "", `unknown subcommand "sevre" (did you mean serve?)`},
 		{"a slip in capitals", []string{"BULD"}, cli.StatusUsage, "", `unknown subcommand "BULD" (did you mean build?)`},
-		{"nothing like it", []string{"frobnicate"}, cli.StatusUsage, "", `unknown subcommand "frobnicate"; go run`},
+		{"nothing like it", []string{"frobnicate"}, cli.StatusUsage, "", `unknown subcommand "frobnicate"; glassraft help lists them`},
 		{"an unknown flag", []string{"build", "-quick"}, cli.StatusUsage, "", "glassraft build: flag provided but not defined: -quick; -h shows the usage"},
 		{"a flag that is no number", []string{"build", "-brotli", "best"}, cli.StatusUsage, "", `invalid value "best" for flag -brotli`},
 		{"a quality too high", []string{"build", "-brotli", "12"}, cli.StatusUsage, "", "glassraft build: -brotli 12: want 0 to 11"},

@@ -29,14 +29,6 @@ func openEmbeddedSite() *serve.Archive {
 	return archive
 }
 
-// programName returns the command that starts this program, for help texts.
-func programName() string {
-	if embeddedSite != nil {
-		return "glassraft"
-	}
-	return "go run ./tools/glassraft"
-}
-
 // defaultQuality returns the default brotli quality. If the site is embedded, that is the quality that it was compressed with,
 // which avoids recompression.
 func defaultQuality() int {

@@ -6,6 +6,6 @@
 // The package does none of the subcommands' work. Read program.go, then subcommand.go and status.go. help.go and completion.go
 // describe the subcommands to people and to shells.
 //
-//	program := cli.Program{Invocation: "glassraft", Subcommands: []cli.Subcommand{playcmd.Subcommand}}
+//	program := cli.Program{Subcommands: []cli.Subcommand{playcmd.Subcommand}}
 //	os.Exit(program.Run(ctx, os.Args[1:], os.Stdout, os.Stderr))
 package cli

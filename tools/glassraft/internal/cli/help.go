@@ -14,16 +14,16 @@ import (
 type Example struct{ Command, Description string }
 
 func (p Program) printHelp(w io.Writer) {
-	fmt.Fprintf(w, "Glassraft shows the real etcd/raft library at work.\n\nusage: %s SUBCOMMAND [flags]\n\n", p.Invocation)
+	fmt.Fprint(w, "Glassraft shows the real etcd/raft library at work.\n\nusage: glassraft SUBCOMMAND [flags]\n\n")
 	for _, s := range p.Subcommands {
 		fmt.Fprintf(w, "  %-10s %s\n", s.Name, s.Summary)
 	}
-	fmt.Fprintf(w, "\n%s help SUBCOMMAND shows examples and flags. The page has the manual, under Menu > Manual.\n", p.Invocation)
+	fmt.Fprint(w, "\nglassraft help SUBCOMMAND shows examples and flags. The page has the manual, under Menu > Manual.\n")
 }
 
-func (s Subcommand) printUsage(w io.Writer, invocation string, flags *flag.FlagSet) {
+func (s Subcommand) printUsage(w io.Writer, flags *flag.FlagSet) {
 	var b strings.Builder
-	fmt.Fprintf(&b, "glassraft %s: %s\n\nusage: %s %s\n\nExamples:\n", s.Name, s.Summary, invocation,
+	fmt.Fprintf(&b, "glassraft %s: %s\n\nusage: glassraft %s\n\nExamples:\n", s.Name, s.Summary,
 		strings.TrimSpace(s.Name+" [flags] "+s.Arguments))
 	for _, e := range s.Examples {
 		fmt.Fprintf(&b, "  glassraft %s\n      %s\n", e.Command, e.Description)

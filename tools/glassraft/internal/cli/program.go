@@ -12,7 +12,6 @@ import (
 
 // Program is a command with subcommands.
 type Program struct {
-	Invocation  string       // the words that start the program, for help texts
 	Subcommands []Subcommand // in the order in which the help shows them
 }
 
@@ -44,13 +43,13 @@ func (p Program) Run(ctx context.Context, args []string, stdout, stderr io.Write
 		name = "version"
 	}
 	if s, found := p.Lookup(name); found {
-		return s.run(ctx, p.Invocation, args, stdout, stderr)
+		return s.run(ctx, args, stdout, stderr)
 	}
 	suggestion := ""
 	if nearest, found := script.Nearest(strings.ToLower(name), p.names()); found {
 		suggestion = fmt.Sprintf(" (did you mean %s?)", nearest)
 	}
-	fmt.Fprintf(stderr, "glassraft: unknown subcommand %q%s; %s help lists them\n", name, suggestion, p.Invocation)
+	fmt.Fprintf(stderr, "glassraft: unknown subcommand %q%s; glassraft help lists them\n", name, suggestion)
 	return StatusUsage
 }
 

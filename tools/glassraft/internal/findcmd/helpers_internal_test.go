@@ -12,7 +12,7 @@ import (
 )
 
 // run runs a command line as the program does.
-var run = cli.Program{Invocation: "go run ./tools/glassraft", Subcommands: []cli.Subcommand{Subcommand}}.Run
+var run = cli.Program{Subcommands: []cli.Subcommand{Subcommand}}.Run
 
 // found runs find and returns its exit status and outputs.
 func found(t *testing.T, args ...string) (status int, out, errs string) {

@@ -13,7 +13,7 @@ import (
 )
 
 // run runs a command line as the program does.
-var run = cli.Program{Invocation: "go run ./tools/glassraft", Subcommands: []cli.Subcommand{Subcommand}}.Run
+var run = cli.Program{Subcommands: []cli.Subcommand{Subcommand}}.Run
 
 // printed runs a command line that must succeed, and returns its standard output.
 func printed(t *testing.T, args ...string) string {
