@@ -52,3 +52,24 @@ func TestReasonOfAPendingRequest(t *testing.T) {
 		})
 	}
 }
+
+// Two leaders of term 1 put different writes at index 2. S1 commits and applies its own, and S2 still can.
+func TestAWriteMayTakeEffectAlthoughAnotherWasAppliedAtItsIndex(t *testing.T) {
+	t.Parallel()
+	config := core.Defaults()
+	config.Options.Without = core.RulesOf(core.RuleOneVote)
+	w, checker := coretest.New(t, config), check.New()
+	w.Observe = func(e core.Event, fx core.Effects) { checker.Observe(w.C, e, fx) }
+	w.AddVoters(3)
+	for _, e := range []core.Event{core.Cut{From: 1, To: 2}, core.Cut{From: 2, To: 1}, core.Campaign{Node: 1}, core.Campaign{Node: 2}} {
+		w.Do(e)
+	}
+	w.Settle()
+	w.Do(core.Propose{Node: 1, Request: "set x 1"})
+	w.Settle()
+	w.Do(core.Propose{Node: 2, Request: "set x 2"})
+	write := w.C.Nodes()[1].Asked().ID
+	require.Equal(t, "in S2's log, but not committed yet", checker.StatusOf(w.C, write).Reason)
+	w.Settle()
+	require.Equal(t, core.Answered, checker.StatusOf(w.C, write).Outcome)
+}

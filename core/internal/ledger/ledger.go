@@ -71,6 +71,8 @@ type Entry struct {
 	Leader  core.NodeID
 	Applied bool // by any node
 	Void    bool // it was applied without effect: the session skipped it, or raft had emptied the change
+
+	write string // the text of a write; empty for a membership change
 }
 
 // Entry returns the attempt's first entry, or zero.
@@ -229,7 +231,11 @@ func isSameRequest(request fsm.Request, text string) bool {
 
 func (l *Ledger) onAppended(fx core.RequestAppended) {
 	a, at := l.edit(fx.Handle), l.slots.At(uint64(fx.ID.Index))
-	a.Entries = append(slices.Clip(a.Entries), Entry{LogID: fx.ID, Leader: fx.Leader})
+	entry := Entry{LogID: fx.ID, Leader: fx.Leader}
+	if a.Kind == core.KindPropose {
+		entry.write = a.Text
+	}
+	a.Entries = append(slices.Clip(a.Entries), entry)
 	at.attempts = append(slices.Clip(at.attempts), a.serial)
 }
 

@@ -19,6 +19,6 @@
      0 ms  S5 was told to campaign
      0 ms  S5 won term 5                    S3 and S4 voted for it
      0 ms  S2 and S3 discarded entries      a conflict with the leader’s log
-     0 ms  x = 5 was overwritten            a newer leader’s log replaced it; nobody was told “ok”
+     0 ms  x = 5 was overwritten            another leader’s log replaced it; nobody was told “ok”
      0 ms  S1 restarted
     50 ms  S1 discarded 2 entries           a conflict with the leader’s log
