@@ -51,18 +51,20 @@ func (a appendExplainer) explainWithRules() string {
 		return say.Fill("{request} continues after the snapshot that {receiver} still has to install.", a.request, m.To)
 	case a.deleted > 0:
 		replaces := say.Count(a.deleted,
-			"So {node} deletes {n} entry that {leader} doesn’t have, and appends {entries}",
-			"So {node} deletes {n} entries that {leader} doesn’t have, and appends {entries}",
-			m.To, m.From, a.addedText())
+			"So {node} deletes the conflicting entry, and appends {entries}",
+			"So {node} deletes {n} entries, from the first conflict on, and appends {entries}",
+			m.To, a.addedText())
 		return say.Sentences(say.Fill("{request} conflicts with {node}’s log.", a.request, m.To), unsavedSentence(a.step, replaces), commit)
 	case len(a.added) > 0:
 		appends := say.Fill("{node} appends {entries}", m.To, a.addedText())
 		return say.Sentences(a.describeArrival(), unsavedSentence(a.step, appends), commit)
+	case m.Entries > 0 && a.after.unsound:
+		return say.Sentences(say.Fill("{request} adds nothing: {receiver} already has entries with these indexes and terms.", a.request, m.To), commit)
 	case m.Entries > 0:
 		return say.Sentences(say.Fill("{request} brings nothing new: {receiver} already has these entries.", a.request, m.To), commit)
 	case commit != "":
 		return describeCommitNews(a.delivery, say.Fill("{node} hears from {leader}", m.To, m.From))
-	case len(a.now.Without) > 0 && m.Index > 0: // without all rules, earlier entries may differ
+	case a.after.unsound && m.Index > 0: // The entries may differ although their terms are the same.
 		return say.Fill("{request} brings no entries. The two logs have the same term at index {index}.", a.request, m.Index)
 	}
 	return say.Fill("{request} brings no entries. The two logs match up to index {index}.", a.request, m.Index)

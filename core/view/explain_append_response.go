@@ -44,6 +44,8 @@ func (r responseExplainer) explainAcknowledgement() string {
 	switch {
 	case isNews && !r.after.hasEntryOnDisk(m.From, m.To, r.knows.Match):
 		return say.Fill("{sender}’s acknowledgement of index {index} arrives, but {sender} doesn’t have that entry on disk.", m.From, r.knows.Match)
+	case isNews && r.after.unsound: // Earlier entries may differ from the leader's.
+		return say.Fill("{sender}’s acknowledgement of index {index} arrives.", m.From, r.knows.Match)
 	case isNews:
 		return say.Fill("{sender}’s acknowledgement arrives: {sender} has everything up to index {index} on disk.", m.From, r.knows.Match)
 	case m.Index == 0:
@@ -118,7 +120,7 @@ func (r responseExplainer) describeTransferProgress() string {
 	if !logged.Contains(r.effects, "sent MsgTimeoutNow to %x after received MsgAppResp", uint64(r.m.From)) {
 		return ""
 	}
-	return say.Fill("{sender} now has every entry, so {receiver} will tell it to campaign at once.", r.m.From, r.m.To)
+	return say.Fill("{sender} has now acknowledged the last entry, so {receiver} will tell it to campaign at once.", r.m.From, r.m.To)
 }
 
 func (r responseExplainer) explainHeartbeatResponse() (say.Text, say.Text) {

@@ -158,6 +158,9 @@ func receivers(messages []*raftpb.Message) []core.NodeID {
 // it only had responses to send, or was just completed.
 func (c crashExplainer) describeLostOperation(fx core.OperationLost) say.Text {
 	op := fx.Operation
+	if op.Apply && c.after.unsound { // The entries may never have been written.
+		return say.Fill("{node} hadn’t applied {entries} yet.", c.id, entriesText(op.Entries))
+	}
 	if op.Apply {
 		return say.Count(len(op.Entries), "{node} hadn’t applied {entries} yet, but that’s committed and on disk.",
 			"{node} hadn’t applied {entries} yet, but they’re committed and on disk.", c.id, entriesText(op.Entries))

@@ -107,7 +107,7 @@ func (f *Frame) describeMissedChange(n *Node) string {
 		change, ok := other.Log.firstConfChangeAfter(n.Commit)
 		switch {
 		case !ok || change.ID.Index > other.Commit:
-		case has && own.ID == change.ID:
+		case has && own.isSameAs(change):
 			return say.Fill("The configuration change in {entry} is committed, but {node} doesn’t know that. So it still uses the old configuration: {configuration}.", entryRangeText(own, own), n.ID, uses)
 		case !n.Log.hasEntry(change.ID):
 			return say.Fill("{peer} has committed a configuration change in {entry}, but {node} doesn’t have that entry. So it still uses the old configuration: {configuration}.", other.ID, entryRangeText(change, change), n.ID, uses)

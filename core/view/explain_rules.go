@@ -74,7 +74,7 @@ func describePrevented(s nodeStep, r core.Rule) string {
 	switch r {
 	case core.RuleOwnTermCommit:
 		if d, expected := decideCommit(s, nil); expected == Failed && d.Outcome == Failed {
-			return say.Fill("A majority has entry {entry}, but {node} leads term {term}, so it doesn’t commit that entry", logIDText(d.Decider().Left), s.id, now.Term)
+			return say.Fill("A majority has acknowledged entry {entry}, but {node} leads term {term}, so it doesn’t commit that entry", logIDText(d.Decider().Left), s.id, now.Term)
 		}
 	case core.RuleConflictOnlyCut:
 		m, received := s.fromLeader(raftpb.MsgApp)

@@ -36,7 +36,7 @@ func TestSentencesWithoutAndWithARule(t *testing.T) {
 		},
 		core.RuleOwnTermCommit: {
 			"S2’s acknowledgement of index 2 arrives. A majority (S1 and S2) now has index 2 on disk. That entry is from an earlier term, but S1 commits it all the same. The rule “Commit only in your own term” is off. With it, S1 would have waited until a majority had an entry of its own term.",
-			"S2’s acknowledgement arrives: S2 has everything up to index 2 on disk. A majority has entry 2 (term 1), but S1 leads term 3, so it doesn’t commit that entry. That’s the rule “Commit only in your own term”.",
+			"S2’s acknowledgement arrives: S2 has everything up to index 2 on disk. A majority has acknowledged entry 2 (term 1), but S1 leads term 3, so it doesn’t commit that entry. That’s the rule “Commit only in your own term”.",
 		},
 		core.RuleConsistencyCheck: {
 			"S1 learns from S3’s append request that S3 is the leader for term 3. The request continues after index 2, where S1 has a different entry. S1 accepts it all the same, and appends entry 3 (empty). S1 also learns that everything up to index 2 is committed and can be applied. The rule “The consistency check” is off. With it, S1 would have refused.",

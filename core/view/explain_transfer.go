@@ -33,7 +33,7 @@ func explainTransferRequest(d delivery) (string, string) {
 func describeTransferStart(s nodeStep, to core.NodeID) string {
 	switch {
 	case logged.Contains(s.effects, "sends MsgTimeoutNow to %x immediately as %x already has up-to-date log", uint64(to), uint64(to)):
-		return say.Fill("{leader} takes no more proposals. {successor} already has every entry, so {leader} will tell it to campaign at once.", s.id, to)
+		return say.Fill("{leader} takes no more proposals. {successor} has already acknowledged the last entry, so {leader} will tell it to campaign at once.", s.id, to)
 	case logged.Contains(s.effects, "starts to transfer leadership to"):
 		return say.Fill("{leader} takes no more proposals until {successor} has every entry and takes over, or until an election timeout has passed.", s.id, to)
 	case logged.Contains(s.effects, logged.TransferToLearner):

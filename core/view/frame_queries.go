@@ -161,7 +161,12 @@ func (f *Frame) hasEntryOnDisk(id, reference core.NodeID, i core.Index) bool {
 	e, held := n.Log.At(i)
 	other, _ := f.Node(reference)
 	want, known := other.Log.At(i)
-	return held && e.OnDisk && (!known || e.ID == want.ID)
+	return held && e.OnDisk && (!known || e.isSameAs(want))
+}
+
+// isSameAs compares the contents of two entries too, because two leaders of one term can make different entries with one ID.
+func (e Entry) isSameAs(other Entry) bool {
+	return e.ID == other.ID && e.Kind == other.Kind && e.Text == other.Text
 }
 
 // hasEntry reports whether the log has an entry, or has compacted it.
