@@ -44,7 +44,7 @@ func (a appendExplainer) explainWithRules() string {
 	m, commit := a.m, describeNewCommit(a.delivery)
 	switch {
 	case a.rejected:
-		return say.Fill("{request} continues after index {index}, but {reason}. So {receiver} refuses it, and hints at where the logs may match.", a.request, m.Index, a.describeMismatch(), m.To)
+		return say.Fill("{request} continues after index {index}, but {reason}. So {receiver} refuses it, and will send an index and a term from its own log as a hint.", a.request, m.Index, a.describeMismatch(), m.To)
 	case a.checks.find(CheckUncommitted).Verdict == Failed:
 		return say.Fill("{request} continues after index {index}, but {receiver} has already committed index {commit}. It ignores the request, and only reports its own commit index.", a.request, m.Index, m.To, a.was.Commit)
 	case a.now.Commit > a.now.Log.Last().Index:

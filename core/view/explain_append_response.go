@@ -67,13 +67,27 @@ func (r responseExplainer) explainRejection() string {
 	case r.knows.is(tracker.StateSnapshot):
 		return say.Fill("{sender} refused: the logs don’t match at index {index}.", m.From, m.Index)
 	case r.knows.Next < r.knew.Next || r.knows.State != r.knew.State:
-		return say.Fill("{sender} refused: the logs don’t match at index {index}. {receiver} will try again from index {next}.", m.From, m.Index, m.To, r.knows.Next)
+		return say.Sentences(say.Fill("{sender} refused: the logs don’t match at index {index}.", m.From, m.Index), r.describeRetry())
 	case logged.Contains(r.effects, "decreased progress of"):
 		return say.Fill("{sender} refused to continue after index {index}, although it once acknowledged that index. {receiver} never goes back past an acknowledged index, so it will send the same request again.", m.From, m.Index, m.To)
 	case m.Index <= r.knows.Match:
 		return say.Fill("{sender} refused to continue after index {index}, but it has acknowledged index {match}. So {receiver} thinks the refusal is an old one, and ignores it.", m.From, m.Index, r.knows.Match, m.To)
 	}
 	return say.Fill("{sender} refused, but that response is out of date, so nothing changes.", m.From)
+}
+
+// describeRetry says from which index the leader tries again, and how it got there (raft.stepLeader, MsgAppResp). Only a
+// leader that is probing uses the hint. Otherwise it goes back to the last acknowledged index.
+func (r responseExplainer) describeRetry() string {
+	m, next := r.m, r.knows.Next
+	retries := say.Fill("{receiver} will try again from index {next}.", m.To, next)
+	if !r.knew.is(tracker.StateProbe) || m.hint.Term == 0 {
+		return retries
+	}
+	if next <= m.hint.Index {
+		retries = say.Fill("{receiver} skips its own entries from later terms, and will try again from index {next}.", m.To, next)
+	}
+	return say.Sentences(say.Fill("Its hint says that it has term {term} at index {index}.", m.hint.Term, m.hint.Index), retries)
 }
 
 // explainCommit explains an acknowledgement that moves the leader's commit index.

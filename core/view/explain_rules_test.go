@@ -40,7 +40,7 @@ func TestSentencesWithoutAndWithARule(t *testing.T) {
 		},
 		core.RuleConsistencyCheck: {
 			"S1 learns from S3’s append request that S3 is the leader for term 3. The request continues after index 2, where S1 has a different entry. S1 accepts it all the same, and appends entry 3 (empty). S1 also learns that everything up to index 2 is committed and can be applied. The rule “The consistency check” is off. With it, S1 would have refused.",
-			"S1 learns from S3’s append request that S3 is the leader for term 3. The request continues after index 2, but S1 has a different entry there, from term 1. So S1 refuses it, and hints at where the logs may match.",
+			"S1 learns from S3’s append request that S3 is the leader for term 3. The request continues after index 2, but S1 has a different entry there, from term 1. So S1 refuses it, and will send an index and a term from its own log as a hint.",
 		},
 		core.RuleConflictOnlyCut: {
 			"S1’s append request brings nothing new, and nothing in it conflicts. Yet S2 deletes everything after index 2. The rule “Delete only on conflict” is off. With it, S2 would have kept its whole log.",
