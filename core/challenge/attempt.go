@@ -68,6 +68,9 @@ func (c *Challenge) Start(run Run) (*Attempt, error) {
 			return nil, err
 		}
 	}
+	if h, hasStory := run.(interface{ EndSetup() }); hasStory { // A history.History, or a type that embeds one.
+		h.EndSetup()
+	}
 	return &Attempt{Challenge: c, Events: run.Cluster().Events(), Goals: NewGoals(c.Goals).After(run, 0)}, nil
 }
 

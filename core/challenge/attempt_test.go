@@ -185,3 +185,20 @@ func TestAGoalMustBeKeptOnlyUntilTheOthersAreReached(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, challenge.Solved, a.Verdict())
 }
+
+func TestTheStoryDoesNotCountAMoveTogetherWithTheSetup(t *testing.T) {
+	t.Parallel()
+	const setup = threeNodes + "campaign 1\nprocess-ready 1\ndeliver-msgs drop=(2)\n"
+	_, h := play(t, setup+never+"allow drop any\n", "drop 1>3")
+	told := h.Story(h.At())
+	require.Equal(t, "A message was dropped", told.Item(told.Len()-1).Text)
+	require.Equal(t, "from S1 to S3", told.Item(told.Len()-1).Cause)
+
+	_, h = play(t, threeNodes+"crash 1\n"+never+"allow crash any\n", "crash 2")
+	require.NoError(t, h.Seek(history.Start)) // A replay must end the setup at the same event.
+	require.NoError(t, h.Seek(h.Line()[1]))
+	_, err := h.Do(core.Crash{Node: 3})
+	require.NoError(t, err)
+	told = h.Story(h.At())
+	require.Equal(t, "S3 crashed", told.Item(told.Len()-1).Text)
+}
