@@ -7,8 +7,8 @@
      1032 ms  S1 stepped down                 it heard of term 5 from S3
      1191 ms  S3 lost term 5                  requests to S1 and S2 were lost
      1237 ms  S1 won term 6                   S2 voted for it
-     1255 ms  The link from S1 to S3 changed  80% lost
-     1255 ms  The link from S2 to S3 changed  80% lost
+     1255 ms  The link from S1 to S3 changed  80% lost; a message takes 10 to 20 ms
+     1255 ms  The link from S2 to S3 changed  80% lost; a message takes 10 to 20 ms
      1467 ms  S1 stepped down                 it heard of term 7 from S3
      1673 ms  S3 lost term 7                  S1 and S2 ignored the request during a lease (CheckQuorum)
      1682 ms  S1 won term 8                   S2 voted for it

@@ -1,7 +1,7 @@
      0 ms  S1 was told to campaign
     26 ms  S1 won term 1                       the first leader
    100 ms  S3’s disk began to hang
-   100 ms  The link from S1 to S3 changed      100% lost
+   100 ms  The link from S1 to S3 changed      100% lost; a message takes 10 to 20 ms
    100 ms  S1 was asked to make S3 the leader
    105 ms  The link from S1 to S3 changed      no losses; a message takes 10 to 20 ms
    137 ms  x = 1 is done                       S1 answered; it is on 2 of 3
