@@ -81,7 +81,7 @@ func TestFailureOfAStateMachineEndsARun(t *testing.T) {
 
 			violations := checker.Violations()
 			require.Len(t, violations, 1)
-			require.Equal(t, "S1 cannot apply entry 1/2: "+row.reason+".", violations[0].Reason)
+			require.Equal(t, "S1 cannot apply entry 2 (term 1): "+row.reason+".", violations[0].Reason)
 			require.Equal(t, failure.Stack, violations[0].Stack)
 			require.Equal(t, failure.Stack, view.Capture(c).Nodes[0].DownStack)
 		})
@@ -174,7 +174,7 @@ func TestFailureToRestoreASnapshotEndsARun(t *testing.T) {
 
 			violations := checker.Violations()
 			require.Len(t, violations, 1)
-			require.Equal(t, "S3 cannot restore the snapshot up to entry 1/2: "+row.reason+".", violations[0].Reason)
+			require.Equal(t, "S3 cannot restore the snapshot up to entry 2 (term 1): "+row.reason+".", violations[0].Reason)
 			require.Equal(t, failure.Stack, violations[0].Stack)
 		})
 	}

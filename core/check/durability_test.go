@@ -31,31 +31,31 @@ func TestCommittedEntriesStayOnDisk(t *testing.T) {
 			"two disks of three are wiped",
 			[]core.Effects{onDisks(1, 2, 3), wiped(2), wiped(3)},
 			check.DurableCommit, 4, []core.NodeID{3, 2},
-			"S3 loses entry 2/1, which is committed, and now a majority of the voters (S2 and S3) does not have it on disk.",
+			"S3 loses entry 1 (term 2), which is committed, and now a majority of the voters (S2 and S3) does not have it on disk.",
 		},
 		{
 			"one of the two disks that have it is wiped",
 			[]core.Effects{onDisks(1, 2), wiped(1), wiped(2)},
 			check.DurableCommit, 3, []core.NodeID{1, 3},
-			"S1 loses entry 2/1, which is committed, and now a majority of the voters (S1 and S3) does not have it on disk.",
+			"S1 loses entry 1 (term 2), which is committed, and now a majority of the voters (S1 and S3) does not have it on disk.",
 		},
 		{
 			"another leader overwrites it",
 			[]core.Effects{onDisks(1, 2), {wrote(2, entry(3, 1, "b"))}},
 			check.DurableCommit, 3, []core.NodeID{2, 3},
-			"S2 loses entry 2/1, which is committed, and now a majority of the voters (S2 and S3) does not have it on disk.",
+			"S2 loses entry 1 (term 2), which is committed, and now a majority of the voters (S2 and S3) does not have it on disk.",
 		},
 		{
 			"a log is compacted without a snapshot",
 			[]core.Effects{onDisks(1, 2), {core.Compacted{Node: 2, ID: core.LogID{Term: 2, Index: 1}}}},
 			check.DurableCommit, 3, []core.NodeID{2, 3},
-			"S2 loses entry 2/1, which is committed, and now a majority of the voters (S2 and S3) does not have it on disk.",
+			"S2 loses entry 1 (term 2), which is committed, and now a majority of the voters (S2 and S3) does not have it on disk.",
 		},
 		{
 			"both majorities of a joint configuration lose it",
 			[]core.Effects{onDisks(1, 2, 3, 4, 5), {joint}, wiped(1), wiped(2), wiped(4), wiped(5)},
 			check.DurableCommit, 7, []core.NodeID{5, 1, 2, 4},
-			"S5 loses entry 2/1, which is committed, and now a majority of the voters (S1, S2, S4 and S5) does not have it on disk.",
+			"S5 loses entry 1 (term 2), which is committed, and now a majority of the voters (S1, S2, S4 and S5) does not have it on disk.",
 		},
 		{name: "one disk of three is wiped", events: []core.Effects{onDisks(1, 2, 3), wiped(1)}},
 		{name: "one disk is wiped, gets it again, and another one is wiped", events: []core.Effects{onDisks(1, 2, 3), wiped(1), {wrote(1, entry(2, 1, "a"))}, wiped(2)}},
@@ -89,7 +89,7 @@ func TestAMajorityThatIsWiped(t *testing.T) {
 	require.Empty(t, b.checker.Violations())
 	before := b.checker.Clone().(*check.Checker)
 	b.Do(core.WipeDisk{Node: 3})
-	want := []string{"Durable Commit: S3 loses entry 1/2, which is committed, and now a majority of the voters (S2 and S3) does not have it on disk."}
+	want := []string{"Durable Commit: S3 loses entry 2 (term 1), which is committed, and now a majority of the voters (S2 and S3) does not have it on disk."}
 	require.Equal(t, want, b.firsts())
 	require.Empty(t, before.Violations(), "a copy from before shows what held before")
 	b.Do(core.WipeDisk{Node: 1})
@@ -114,7 +114,7 @@ func TestABackupThatIsPutBack(t *testing.T) {
 	}
 	require.Empty(t, b.checker.Violations(), "the latest copy of S3 has the write")
 	b.Do(core.RestoreDisk{Node: 3, Copy: 2})
-	want := []string{"Durable Commit: S3 loses entry 1/2, which is committed, and now a majority of the voters (S2 and S3) does not have it on disk."}
+	want := []string{"Durable Commit: S3 loses entry 2 (term 1), which is committed, and now a majority of the voters (S2 and S3) does not have it on disk."}
 	require.Equal(t, want, b.firsts())
 	b.Do(core.Restart{Node: 3})
 	require.Equal(t, want, b.firsts(), "a restart finds what the copy holds")
@@ -130,8 +130,8 @@ func TestANewClusterFromOneSurvivor(t *testing.T) {
 	}{
 		{"it has everything", true, []string{}},
 		{"it lacks a write", false, []string{
-			"State Machine Safety: S3 applies entry 2/2 at index 2, where S1 applied entry 1/2.",
-			"Leader Completeness: S3 becomes leader of term 3 without entry 1/2, which S1 considered committed in term 1."}},
+			"State Machine Safety: S3 applies entry 2 (term 2), but S1 applied an entry from term 1 at that index.",
+			"Leader Completeness: S3 becomes leader of term 3 without entry 2 (term 1), which S1 considered committed in term 1."}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
@@ -163,7 +163,7 @@ func TestANewClusterLosesItsOnlyDisk(t *testing.T) {
 	b.Do(core.ForceNewCluster{Node: 3})
 	require.Empty(t, b.firsts())
 	b.Do(core.WipeDisk{Node: 3})
-	require.Equal(t, []string{"Durable Commit: S3 loses entry 1/1, which is committed, and now a majority of the voters (S3) does not have it on disk."}, b.firsts())
+	require.Equal(t, []string{"Durable Commit: S3 loses entry 1 (term 1), which is committed, and now a majority of the voters (S3) does not have it on disk."}, b.firsts())
 }
 
 // The old members changed their configuration at indexes that the survivor never got.
@@ -205,5 +205,5 @@ func TestANewClusterDiscardsACommittedEntry(t *testing.T) {
 	b.Do(core.PowerCut{})
 	require.Empty(t, b.firsts())
 	b.Do(core.ForceNewCluster{Node: 3})
-	require.Equal(t, []string{"Durable Commit: S3 loses entry 1/2, which is committed, and now a majority of the voters (S3) does not have it on disk."}, b.firsts())
+	require.Equal(t, []string{"Durable Commit: S3 loses entry 2 (term 1), which is committed, and now a majority of the voters (S3) does not have it on disk."}, b.firsts())
 }

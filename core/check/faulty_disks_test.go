@@ -86,8 +86,8 @@ func TestADiskThatForgetsItsLogLetsMachinesDiverge(t *testing.T) {
 	b.Elect(3)
 	require.Equal(t, []string{
 		"Monotonic Commit: S2 restarts with commit index 0, though it saved 2.",
-		"Leader Completeness: S3 becomes leader of term 2 without entry 1/2, which S1 considered committed in term 1.",
-		"State Machine Safety: S3 applies entry 2/1 at index 1, where S1 applied entry 1/1.",
+		"Leader Completeness: S3 becomes leader of term 2 without entry 2 (term 1), which S1 considered committed in term 1.",
+		"State Machine Safety: S3 applies entry 1 (term 2), but S1 applied an entry from term 1 at that index.",
 	}, b.firsts())
 }
 
@@ -99,6 +99,6 @@ func TestADiskThatLiesLetsALeaderCommitTooEarly(t *testing.T) {
 	b.Cut[3], b.lies = true, 2
 	b.Elect(1)
 	require.Equal(t, []string{
-		"Durable Commit: S1 treats entry 1/1 as committed, but only S1 of the voters S1, S2 and S3 has it on disk.",
+		"Durable Commit: S1 treats entry 1 (term 1) as committed, but only S1 of the voters S1, S2 and S3 has it on disk.",
 	}, b.firsts())
 }

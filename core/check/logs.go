@@ -125,7 +125,7 @@ func (c *Checker) checkLogMatching(index core.Index, entry *writtenEntry) {
 	switch {
 	case first.kind != entry.kind || !bytes.Equal(first.data, entry.data):
 		c.reportViolation(LogMatching, distinctNodes(first.node, entry.node),
-			"{node} writes entry {entry}, which differs from the entry {entry} that {peer} wrote.", entry.node, id, first.node)
+			"{node} writes entry {entry}, but {peer} wrote a different entry with that index and term.", entry.node, id, first.node)
 	case first.previousTerm != entry.previousTerm:
 		c.reportViolation(LogMatching, distinctNodes(first.node, entry.node),
 			"{node} writes entry {entry} after an entry of term {term}; on {peer} it follows one of term {other}.", entry.node, id, entry.previousTerm, first.node, first.previousTerm)

@@ -161,7 +161,7 @@ func (s *step) checkVoteRequest(m *raftpb.Message) {
 	case term <= s.before.Term || term > highest:
 		s.report(honestVoteRequest, "{node} sends {receiver} a {message} for term {term} as a {role} in term {current}.", to, m.GetType(), term, s.state.Role, s.state.Term)
 	case claimed != s.log.lastID():
-		s.report(honestVoteRequest, "{node} tells {receiver} in a {message} that its log ends with entry {claimed}, but it ends with {last}.", to, m.GetType(), claimed, s.log.lastID())
+		s.report(honestVoteRequest, "{node} tells {receiver} in a {message} that its log ends with entry {claimed}, but it ends with entry {last}.", to, m.GetType(), claimed, s.log.lastID())
 	case string(m.GetContext()) == handOverContext && !s.heeds(raftpb.MsgTimeoutNow):
 		s.report(honestVoteRequest, "{node} tells {receiver} that its campaign for term {term} is a hand-over, but no leader has asked for one.", to, term)
 	}
@@ -180,7 +180,7 @@ func (s *step) checkVote(m *raftpb.Message, request raftpb.MessageType, what say
 	case term == s.before.Term && s.before.Vote != 0 && s.before.Vote != to:
 		s.report(oneVote, "{node} grants {candidate} a {vote} for term {term}, in which it voted for {other}.", to, what, term, s.before.Vote)
 	case theirs.Term < own.Term || theirs.Term == own.Term && theirs.Index < own.Index:
-		s.report(upToDateVote, "{node} grants {candidate} a {vote} for term {term}, though its own log ends with entry {own} and the candidate's with {theirs}.", to, what, term, own, theirs)
+		s.report(upToDateVote, "{node} grants {candidate} a {vote} for term {term}, though its own log ends with entry {own} and the candidate's with entry {theirs}.", to, what, term, own, theirs)
 	case request == raftpb.MsgPreVote:
 		s.checkLease()
 	case s.state.Term != term || s.state.Vote != to:

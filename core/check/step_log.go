@@ -144,12 +144,12 @@ func (s *step) checkLog() {
 }
 
 // Translators: what a log or a disk has, as {held} or {expected}.
-// describeSlot returns "entry 2/5", or "nothing at index 5" if the term is 0.
+// describeSlot returns "entry 5 (term 2)", or "nothing at index 5" if the term is 0.
 func describeSlot(id core.LogID) string {
 	if id.Term == 0 {
 		return say.Fill("nothing at index {index}", id.Index)
 	}
-	return say.Fill("entry {entry}", id)
+	return say.Fill("entry {entry}", describeID(id))
 }
 
 // followAppend applies an append to the model if the node changed its log. It returns the rule that any other change breaks.
@@ -163,7 +163,7 @@ func (s *step) followAppend(changed bool) Property {
 	}
 	if changed && len(entries) > 0 {
 		if first := entryID(entries[0]); first.Index <= s.before.Commit {
-			s.report(conflictOnlyCut, "{node} replaces entry {entry} by {other}, though its commit index is {index}.", s.log.idAt(first.Index), first, s.before.Commit)
+			s.report(conflictOnlyCut, "{node} replaces entry {entry} by entry {other}, though its commit index is {index}.", s.log.idAt(first.Index), first, s.before.Commit)
 		}
 		s.log.overwrite(entries)
 		last = s.log.lastID()
@@ -180,7 +180,7 @@ func (s *step) followSnapshot(taken bool) {
 		case id.Index <= s.before.Commit:
 			s.report(neededSnapshot, "{node} replaces its log by a snapshot up to entry {entry}, though its commit index is {index}.", id, s.before.Commit)
 		case s.log.matches(id):
-			s.report(neededSnapshot, "{node} replaces its log by a snapshot up to entry {entry}, though the log has that entry and ends with {last}.", id, s.log.lastID())
+			s.report(neededSnapshot, "{node} replaces its log by a snapshot up to entry {entry}, though the log has that entry and ends with entry {last}.", id, s.log.lastID())
 		}
 		s.log.installSnapshot(id)
 		s.config = configurationOf(core.MembershipOf(s.input.GetSnapshot().GetMetadata().GetConfState()))

@@ -92,23 +92,23 @@ func TestEveryStepRuleCanFire(t *testing.T) {
 		{"Stale Term", `confirms a heartbeat to S\d that it has not received`, forge(func(m *raftpb.Message) { m.Term = new(uint64(1)) }, raftpb.MsgHeartbeat), nil},
 		{"Eligible Candidate", `campaigns, though it is not among the voters`, hide(core.KindMembershipChanged), nil},
 		{"Pre-Vote First", `starts an election in term \d+ as a pre-candidate with pre-votes from S\d\. It must be a pre-candidate with a majority`, forge(refuse, raftpb.MsgPreVoteResp), []string{"prevote", "true"}},
-		{"Honest Vote Request", `that its log ends with entry \S+, but it ends with`, misdecide(raiseIndex, raftpb.MsgVote), nil},
+		{"Honest Vote Request", `that its log ends with entry \d+ \(term \d+\), but it ends with`, misdecide(raiseIndex, raftpb.MsgVote), nil},
 		{"One Vote", `a vote for term \d+, in which it voted for S\d`, deliberate, without(core.RuleOneVote)},
-		{"Up-to-Date Vote", `though its own log ends with entry \S+ and the candidate's with`, deliberate, without(core.RuleVoteLogCheck)},
+		{"Up-to-Date Vote", `though its own log ends with entry \d+ \(term \d+\) and the candidate's with`, deliberate, without(core.RuleVoteLogCheck)},
 		{"Leader Lease", `though the lease of S\d for term \d+ has not run out`, forge(dropContext, raftpb.MsgVote), []string{"checkquorum", "true"}},
 		{"Majority Vote", `becomes leader of term \d+ with votes from`, deliberate, without(core.RuleMajorityVote)},
 		{"Step Down", `ticks it has been in touch only with S\d, which is not a majority`, forge(disguise, raftpb.MsgAppResp, raftpb.MsgHeartbeatResp), []string{"checkquorum", "true"}},
-		{"Own-Term Append", `has entry 99/\d+ as the leader, where it should have entry`, func(c *core.Cluster, fx core.Effects) core.Effects {
+		{"Own-Term Append", `has entry \d+ \(term 99\) as the leader, where it should have entry`, func(c *core.Cluster, fx core.Effects) core.Effects {
 			for _, appended := range coretest.Of[core.RequestAppended](fx) {
 				unsaved := c.Nodes()[appended.Leader-1].Unsaved()
 				unsaved[len(unsaved)-1].Term = new(uint64(99))
 			}
 			return fx
 		}, nil},
-		{"Honest Leader", `a MsgApp that names entry \S+, where its log has`, misdecide(raiseIndex, raftpb.MsgApp), nil},
+		{"Honest Leader", `a MsgApp that names entry \d+ \(term \d+\), where its log has`, misdecide(raiseIndex, raftpb.MsgApp), nil},
 		{"Commit Within Match", `in a heartbeat to commit index \d+, but S\d has acknowledged only index 0`, forge(refuse, raftpb.MsgAppResp), nil},
 		{"Complete Hand-Over", `to campaign, which has acknowledged index 0 of`, forge(refuse, raftpb.MsgAppResp), nil},
-		{"Consistency Check", `takes entries that follow entry 99/\d+, though it has`, forge(func(m *raftpb.Message) { m.LogTerm = new(uint64(99)) }, raftpb.MsgApp), nil},
+		{"Consistency Check", `takes entries that follow entry \d+ \(term 99\), though it has`, forge(func(m *raftpb.Message) { m.LogTerm = new(uint64(99)) }, raftpb.MsgApp), nil},
 		{"Conflict-Only Cut", `has nothing at index \d+ after an append, where it should have entry`, deliberate, append(without(core.RuleConflictOnlyCut), "reorder", "30%", "duplicate", "30%")},
 		{"Honest Acknowledgement", `but knows only that their logs match up to index`, misdecide(raiseIndex, raftpb.MsgAppResp), nil},
 		{"Own-Term Commit", `^S\d commits index \d+, which is from term \d+, while it leads term \d+\.$`, deliberate, append(without(core.RuleOwnTermCommit), "max-size-per-msg", "1")},
@@ -118,7 +118,7 @@ func TestEveryStepRuleCanFire(t *testing.T) {
 		{"Read Majority", `since it arrived the leader of term \d+ has been confirmed only by S\d, which`, deliberate, without(core.RuleReadMajority)},
 		{"One Change", `though it has not applied the one at index`, deliberate, without(core.RuleOneChange)},
 		{"Exact Change", `and gets "voters 9.*" instead of "voters`, edit(func(fx *core.MembershipChanged) { fx.Membership.Voters = []core.NodeID{9} }), nil},
-		{"Needed Snapshot", `replaces its log by a snapshot up to entry \S+, though its commit index is`, forge(func(m *raftpb.Message) { m.Snapshot.Metadata.Index = nil }, raftpb.MsgSnap), nil},
+		{"Needed Snapshot", `replaces its log by a snapshot up to entry \d+ \(term \d+\), though its commit index is`, forge(func(m *raftpb.Message) { m.Snapshot.Metadata.Index = nil }, raftpb.MsgSnap), nil},
 		{"Write Before Answer", `its vote for term \d+, while its disk has term \d+ and a vote for`, hide(core.KindContractBroken), []string{"break", core.BreakVoteNotPersisted.String()}},
 		{"Write Before Answer", `acknowledges index \d+ to S\d, while its disk has nothing`, hide(core.KindEntriesAppended), async},
 		{"Durable Write", `to write, without asking for a sync`, edit(func(fx *core.ReadyTaken) { fx.Ready.MustSync = false }), nil},
@@ -190,7 +190,7 @@ func TestAChangeOfVotersCanLeaveAMajorityWithoutAnEntry(t *testing.T) {
 			continue
 		}
 		require.Len(t, checker.Violations(), 1)
-		require.Equal(t, "S1 applies a membership change, and now a majority of the voters (S3 and S4) does not have entry 1/2 on disk, which is committed.", checker.Violations()[0].Reason)
+		require.Equal(t, "S1 applies a membership change, and now a majority of the voters (S3 and S4) does not have entry 2 (term 1) on disk, which is committed.", checker.Violations()[0].Reason)
 	}
 }
 
@@ -220,7 +220,7 @@ func TestASnapshotCanLeaveAMajorityWithoutAnEntry(t *testing.T) {
 			continue
 		}
 		require.Len(t, checker.Violations(), 1)
-		require.Equal(t, "S2 loses entry 1/2, which is committed, and now a majority of the voters (S2 and S3) does not have it on disk.", checker.Violations()[0].Reason)
+		require.Equal(t, "S2 loses entry 2 (term 1), which is committed, and now a majority of the voters (S2 and S3) does not have it on disk.", checker.Violations()[0].Reason)
 	}
 }
 

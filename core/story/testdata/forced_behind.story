@@ -13,9 +13,9 @@
     300 ms  S1 was removed                     the voters are S2 and S3
     300 ms  x = 2 is lost on S3                it applied another entry instead, although the client was told “ok”
     300 ms  S2 was removed                     S3 is the only voter
-    300 ms  State Machine Safety was violated  S3 applies entry 2/2 at index 2, where S1 applied entry 1/2
+    300 ms  State Machine Safety was violated  S3 applies entry 2 (term 2), but S1 applied an entry from term 1 at that index
     568 ms  S3 won term 3                      it timed out, because S1 was down
-    568 ms  Leader Completeness was violated   S3 becomes leader of term 3 without entry 1/9, which S1 considered committed in term 1
+    568 ms  Leader Completeness was violated   S3 becomes leader of term 3 without entry 9 (term 1), which S1 considered committed in term 1
     568 ms  x = 3 is lost on S3                it applied another entry instead, although the client was told “ok”
    1300 ms  S3 crashed                         it was the leader of term 3
    1300 ms  y = 1 is in doubt                  S3 went down before it answered
