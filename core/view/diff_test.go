@@ -37,14 +37,14 @@ func TestDiffOfEveryKindOfChange(t *testing.T) {
 			{Node: 2, What: "term", Before: "1", After: "2"},
 			{Node: 2, What: "vote", Before: "S1", After: "S2"},
 			{Node: 2, What: "leader", Before: "S1", After: "none"},
-			{Node: 2, What: "votes", Before: "none", After: "0 of 2 needed"},
+			{Node: 2, What: "votes", Before: "none", After: "0 of 3, needs 2 (its own vote isn’t counted yet)"},
 		}},
 		{"a vote that counts", three, []string{"campaign 2", "process-ready 2"}, []view.Change{
-			{Node: 2, What: "votes", Before: "0 of 2 needed", After: "1 of 2 needed"},
+			{Node: 2, What: "votes", Before: "0 of 3, needs 2 (its own vote isn’t counted yet)", After: "1 of 3, needs 2"},
 			{Node: 2, What: "vote on disk", Before: "S1 in term 1", After: "S2 in term 2"},
 		}},
 		{"an entry appended", three, []string{"propose 1 set x 5"}, []view.Change{
-			{Node: 1, What: "last entry", Before: "1/1", After: "1/2"},
+			{Node: 1, What: "last entry", Before: "1 (term 1)", After: "2 (term 1)"},
 			{Node: 1, What: "next for S2", Before: "2", After: "3"},
 			{Node: 1, What: "next for S3", Before: "2", After: "3"},
 		}},
@@ -69,10 +69,10 @@ func TestDiffOfEveryKindOfChange(t *testing.T) {
 			{Node: 1, What: "key x", Before: "5", After: "absent", VerbatimBefore: true},
 		}},
 		{"a snapshot", alone, []string{"snapshot 1"}, []view.Change{
-			{Node: 1, What: "snapshot", Before: "0/0", After: "1/1"},
+			{Node: 1, What: "snapshot", Before: "none", After: "1 (term 1)"},
 		}},
 		{"a compaction", alone, []string{"snapshot 1", "compact 1 1"}, []view.Change{
-			{Node: 1, What: "log starts after", Before: "0/0", After: "1/1"},
+			{Node: 1, What: "log starts after", Before: "none", After: "1 (term 1)"},
 		}},
 		{"a configuration", alone, []string{"propose-conf-change 1 l2", "process-ready 1", "process-ready 1"}, []view.Change{
 			{Node: 1, What: "applied", Before: "1", After: "2"},

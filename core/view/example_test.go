@@ -32,7 +32,7 @@ func Example() {
 	// role: follower -> candidate
 	// term: 0 -> 1
 	// vote: none -> S1
-	// votes: none -> 0 of 2 needed
+	// votes: none -> 0 of 3, needs 2 (its own vote isn’t counted yet)
 }
 
 // Run a cluster until its frame meets a condition.
