@@ -85,7 +85,7 @@ var ruleTexts = [ruleCount]struct {
 		name:     "commit-within-match",
 		title:    "Commit only what matches",
 		says:     "a follower commits only as far as its log is known to match the leader’s",
-		without:  "a follower takes the leader’s commit index from any heartbeat, whatever its own log holds up to there",
+		without:  "a follower copies the leader’s commit index without checking that its own log matches",
 		protects: "State Machine Safety",
 		source:   "Raft paper Figure 2, §5.3",
 	},

@@ -62,7 +62,7 @@ type request struct {
 	toldObstacle ledger.ObstacleKind // 0 unless the story has called it stuck
 
 	toldOverdue, toldResult, toldFate bool
-	// toldLoss reports that the story has called it lost or overwritten. A wiped or restored disk can still bring it back.
+	// toldLoss reports that the story has called it lost or overwritten. A wiped or restored disk can bring it back.
 	toldLoss bool
 }
 

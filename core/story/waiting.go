@@ -117,7 +117,7 @@ func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 			before = pick(r.Voters.IsQuorum(stored), n.copiesText(a), say.Fill("{nodes} stored it", listOf(unacknowledged)))
 		}
 		before = pick(entry.Applied, "it is committed", before)
-		// Translators: {share} is, for example, "only 2 of 5", which counts voters.
+		// Translators: {share} is, for example, "only 2 of 5 voters".
 		return say.Join(but, before, say.Fill("{leader} can count on {share}", at.ID(), shortage(r)))
 	}
 	return ""

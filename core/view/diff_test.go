@@ -79,7 +79,7 @@ func TestDiffOfEveryKindOfChange(t *testing.T) {
 			{Node: 1, What: "configuration", Before: "voters 1", After: "voters 1 learners 2"},
 		}},
 		{"a follower's progress", behind, []string{"arrive MsgSnap 1 3"}, []view.Change{
-			{Node: 1, What: "progress of S3", Before: "Snapshot", After: "Probe"},
+			{Node: 1, What: "replication to S3", Before: "sending a snapshot", After: "finding where the logs match"},
 			{Node: 3, What: "commit", Before: "1", After: "3"},
 		}},
 		{"a crash", three, []string{"propose 1 set x 5", "settle", "crash 2"}, []view.Change{

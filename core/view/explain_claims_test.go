@@ -123,7 +123,7 @@ func (a *audit) step() {
 	a.text = view.Explain(e, effects, a.before, a.after).Sentence
 	a.about = fmt.Sprintf("seed %d, %v: %s", a.c.Config().Seed, e, a.text)
 	a.seen[a.text] = true
-	require.Equal(a.t, len(effects.Of(core.KindSnapshotReported)), strings.Count(a.text, "The transport tells"), a.about)
+	require.Equal(a.t, len(effects.Of(core.KindSnapshotReported)), strings.Count(a.text, "is told that its snapshot"), a.about)
 	for _, n := range a.c.Nodes() {
 		was, _ := a.before.Node(n.ID())
 		now, _ := a.after.Node(n.ID())

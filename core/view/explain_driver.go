@@ -105,9 +105,9 @@ func describeSnapshotReports(s *step) string {
 
 func snapshotReportText(r core.SnapshotReported) string {
 	if r.Delivered {
-		return say.Fill("The transport tells {node} that its snapshot to {peer} arrived.", r.Node, r.Peer)
+		return say.Fill("{node} is told that its snapshot has reached {peer}.", r.Node, r.Peer)
 	}
-	return say.Fill("The transport tells {node} that its snapshot to {peer} didn’t arrive.", r.Node, r.Peer)
+	return say.Fill("{node} is told that its snapshot didn’t reach {peer}.", r.Node, r.Peer)
 }
 
 // describeCoveredChanges names the configuration changes that a driver does not pass to raft, because a

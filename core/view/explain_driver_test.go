@@ -49,7 +49,7 @@ func TestSentencesOfWhatADriverDoesUnasked(t *testing.T) {
 			[]string{"propose 1 set x 1", "process-ready 1", "process-append-thread 1", "process-ready 1", "process-apply-thread 1", "snapshot 1", "crash 1", "restart 1"},
 			"S1 restarts as a follower in term 1, with the log on its disk, up to index 2. Its state machine starts from the snapshot up to index 2. The commit index on disk was only 1. S1’s driver raises it to 2, because a snapshot covers only committed entries."},
 		{"a report on a snapshot from an earlier term", behind, []string{"campaign 3", "arrive MsgSnap 1 3"},
-			"S1’s snapshot is from term 1, but S3 is already in term 2, so S3 ignores it. The transport tells S1 that its snapshot to S3 arrived. So S1 stops waiting for it."},
+			"S1’s snapshot is from term 1, but S3 is already in term 2, so S3 ignores it. S1 is told that its snapshot has reached S3. So S1 stops waiting for it."},
 		{"a snapshot that is withheld", with("checkquorum=true"), []string{
 			"crash 3", "tick 1 count=150", "propose 1 set x 1", "settle", "snapshot 1", "compact 1 2", "report-unreachable 1 3", "propose 1 set x 2"},
 			"A client asks S1 to “set x 2”. S1 is the leader, so it appends the request to its log as entry 3 (term 1), for now only in memory. S3 needs a snapshot, but hasn’t answered lately, so S1 sends it nothing."},

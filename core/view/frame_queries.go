@@ -164,7 +164,7 @@ func (f *Frame) hasEntryOnDisk(id, reference core.NodeID, i core.Index) bool {
 	return held && e.OnDisk && (!known || e.isSameAs(want))
 }
 
-// isSameAs compares the contents of two entries too, because two leaders of one term can make different entries with one ID.
+// isSameAs compares the contents too, because two leaders of one term can make different entries with one ID.
 func (e Entry) isSameAs(other Entry) bool {
 	return e.ID == other.ID && e.Kind == other.Kind && e.Text == other.Text
 }

@@ -2,7 +2,7 @@
      0 ms  S1 lost term 1
      0 ms  S1 won term 2                    the first leader
      0 ms  The network was cut              S1 S2 | S3 S4 S5
-     0 ms  x = 5 is stuck at S1             S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
+     0 ms  x = 5 is stuck at S1             S1 can count on only 2 of 5 voters: the messages to S3, S4 and S5 were lost
      0 ms  The network was healed
      0 ms  S5 was told to campaign
      0 ms  S1 stepped down                  it heard of term 3 from S5

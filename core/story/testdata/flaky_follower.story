@@ -1,7 +1,7 @@
         0 ms  S1 was told to campaign
         0 ms  S1 won term 1                   the first leader
         0 ms  The network was cut             S1 S2 | S3
-       30 ms  x = 1 is done                   S1 answered; it is on 2 of 3
+       30 ms  x = 1 is done                   S1 answered; 2 of 3 voters have the entry
   482–916 ms  S3 lost 3 elections             requests to S1 and S2 were lost
      1000 ms  The network was healed
      1032 ms  S1 stepped down                 it heard of term 5 from S3

@@ -1,10 +1,10 @@
       0 ms  S1 was told to campaign
      24 ms  S1 won term 1                      the first leader
     100 ms  S3 crashed
-    132 ms  x = 1 is done                      S1 answered; it is on 2 of 3
-    134 ms  x = 2 is done                      S1 answered; it is on 2 of 3
-    134 ms  x = 3 is done                      S1 answered; it is on 2 of 3
-    134 ms  x = 4 is done                      S1 answered; it is on 2 of 3
+    132 ms  x = 1 is done                      S1 answered; 2 of 3 voters have the entry
+    134 ms  x = 2 is done                      S1 answered; 2 of 3 voters have the entry
+    134 ms  x = 3 is done                      S1 answered; 2 of 3 voters have the entry
+    134 ms  x = 4 is done                      S1 answered; 2 of 3 voters have the entry
 136–138 ms  4 more writes are done             the last: x = 8
     300 ms  S1 and S2 crashed
     300 ms  S3 was forced into a new cluster   it is the only voter

@@ -5,6 +5,6 @@
    370 ms  S1 restarted
    456 ms  S2 was asked to make S1 the leader
    456 ms  y = 6 was refused                   S2 was handing over to S1
-   488 ms  x = 5 is done                       S2 answered; it is on 3 of 3
+   488 ms  x = 5 is done                       S2 answered; 3 of 3 voters have the entry
    520 ms  S2 stepped down                     it heard of term 3 from S1
    535 ms  S1 won term 3                       S2 handed over to it

@@ -20,11 +20,11 @@
      0 ms  5 messages were dropped                       to S3, S4 and S5
      0 ms  A joint configuration began                   it needs a majority of the old voters (S1 S2 S3 S4 S5) and a majority of the new voters (S1 S2 S3)
      0 ms  The network was cut                           S1 S2 | S3 S4 S5
-     0 ms  x = 1 is stuck at S1                          S1 can count on only 2 of 5 old voters: its messages to S3, S4 and S5 were lost
+     0 ms  x = 1 is stuck at S1                          S1 can count on only 2 of 5 old voters: the messages to S3, S4 and S5 were lost
      0 ms  S3 was told to campaign
      0 ms  S3 won term 4                                 S1 still thinks that it leads
-     0 ms  S3 leads without a majority                   it can count on only 1 of 3 new voters: its messages to S1 and S2 were lost
-     0 ms  x = 2 is stuck at S3                          S3 can count on only 1 of 3 new voters: its messages to S1 and S2 were lost
+     0 ms  S3 leads without a majority                   it can count on only 1 of 3 new voters: the messages to S1 and S2 were lost
+     0 ms  x = 2 is stuck at S3                          S3 can count on only 1 of 3 new voters: the messages to S1 and S2 were lost
      0 ms  The network was healed
     50 ms  S1 stepped down                               it heard of term 4 from S3
     50 ms  S1 and S2 discarded entries                   a conflict with S3’s log

@@ -3,7 +3,7 @@
      0 ms  The network was cut                   S1 | S2
      0 ms  S1 was asked to demote S1 and add S2
      0 ms  A joint configuration began           it needs the only old voter (S1) and the only new voter (S2)
-     0 ms  S1 leads without a majority           it can count on no new voter: its messages to S2 were lost
+     0 ms  S1 leads without a majority           it can count on no new voter: the messages to S2 were lost
    300 ms  S1 stepped down                       it hadn’t heard from a majority (CheckQuorum)
    300 ms  No leader can be elected
    786 ms  S1 lost term 2                        the request to S2 was lost

@@ -7,5 +7,5 @@
      0 ms  S4 was told to campaign
      0 ms  S4 crashed
      0 ms  The network was healed
-    37 ms  x = 1 is done              S1 answered; it is on 2 of 3
+    37 ms  x = 1 is done              S1 answered; 2 of 3 voters have the entry
     50 ms  S3 ignores the leader, S1  it is in a later term, but neither answers nor campaigns

@@ -17,7 +17,7 @@
      4000 ms  S1 and S2 crashed
 4009–5911 ms  S3 lost 10 elections                requests to S1 and S2 were lost
      6000 ms  The network was healed
-     6024 ms  x = 1 is done                       S4 answered; it is on 2 of 3
+     6024 ms  x = 1 is done                       S4 answered; 2 of 3 voters have the entry
      6101 ms  S3 ignores the leader, S4           it is in a later term, doesn’t answer, and asks only S1 and S2 for votes
      6101 ms  S3 lost term 26                     requests to S1 and S2 were lost
 6251–8898 ms  S3 lost 13 elections                S1 and S2 were down

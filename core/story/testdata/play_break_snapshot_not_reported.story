@@ -1,7 +1,7 @@
      0 ms  The network was cut         S1 S2 | S3
      0 ms  S1 was told to campaign
      0 ms  S1 won term 1               the first leader
-     0 ms  x = 1 is done               S1 answered; it is on 2 of 3
+     0 ms  x = 1 is done               S1 answered; 2 of 3 voters have the entry
      0 ms  S1 took a snapshot          up to index 2
      0 ms  S1 compacted its log        its entries up to index 2 are gone
      0 ms  The network was healed

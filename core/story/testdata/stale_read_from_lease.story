@@ -6,8 +6,8 @@
    517 ms  S2 was asked to make S1 the leader
    544 ms  S2 stepped down                     it heard of term 3 from S1
    561 ms  S1 won term 3                       S2 handed over to it
-   742 ms  x = 1 is done                       S1 answered; it is on 3 of 3
+   742 ms  x = 1 is done                       S1 answered; 3 of 3 voters have the entry
    817 ms  The network was cut                 S1 | S2 S3
    952 ms  S3 won term 4                       S1 still thinks that it leads
-  1011 ms  x = 2 is done                       S3 answered; it is on 2 of 3
+  1011 ms  x = 2 is done                       S3 answered; 2 of 3 voters have the entry
   1052 ms  A read of x returned 1              S1 answered from its lease, without asking a majority

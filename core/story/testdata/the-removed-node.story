@@ -24,7 +24,7 @@
 2876–4473 ms  S4 lost 4 elections                 S1, S2 and S3 had chosen another node
      4686 ms  S4 crashed
      4686 ms  3 messages were dropped             to S1, S2 and S3
-     4739 ms  x = 1 is done                       S1 forwarded it to S3; it is on 3 of 3
+     4739 ms  x = 1 is done                       S1 forwarded it to S3; 3 of 3 voters have the entry
      6686 ms  S1, S2 and S3 crashed
      6686 ms  S1, S2 and S3 restarted             with “checkquorum=true”
      6888 ms  S1 won term 20                      S2 and S3 voted for it

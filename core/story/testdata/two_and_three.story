@@ -1,15 +1,15 @@
        0 ms  S1 was told to campaign
       27 ms  S1 won term 1                    the first leader
-      90 ms  x = 1 is done                    S1 answered; it is on 5 of 5
+      90 ms  x = 1 is done                    S1 answered; 5 of 5 voters have the entry
      100 ms  The network was cut              S1 S2 | S3 S4 S5
-     100 ms  x = 2 is stuck at S1             S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
+     100 ms  x = 2 is stuck at S1             S1 can count on only 2 of 5 voters: the messages to S3, S4 and S5 were lost
      134 ms  x = 4 was lost on its way to S1  S4 forwarded it, but the link was cut; nobody was told “ok”
-     137 ms  x = 3 is stuck at S1             S2 forwarded it, but S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
+     137 ms  x = 3 is stuck at S1             S2 forwarded it, but S1 can count on only 2 of 5 voters: the messages to S3, S4 and S5 were lost
      305 ms  S4 won term 2                    S1 still thinks that it leads
-     785 ms  x = 5 is done                    S3 forwarded it to S4; it is on 3 of 5
-     803 ms  x = 6 is done                    S4 answered; it is on 3 of 5
-     820 ms  x = 7 is stuck at S1             S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
-     820 ms  A read of x is stuck at S1       S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
+     785 ms  x = 5 is done                    S3 forwarded it to S4; 3 of 5 voters have the entry
+     803 ms  x = 6 is done                    S4 answered; 3 of 5 voters have the entry
+     820 ms  x = 7 is stuck at S1             S1 can count on only 2 of 5 voters: the messages to S3, S4 and S5 were lost
+     820 ms  A read of x is stuck at S1       S1 can count on only 2 of 5 voters: the messages to S3, S4 and S5 were lost
      890 ms  A read of x returned 6           S3 answered
      920 ms  The network was healed
      965 ms  S1 stepped down                  it heard of term 2 from S4
@@ -18,9 +18,9 @@
      997 ms  x = 2 was overwritten            S4’s log replaced it; nobody was told “ok”
      997 ms  x = 3 was overwritten            S4’s log replaced it; nobody was told “ok”
      997 ms  x = 7 was overwritten            S4’s log replaced it; nobody was told “ok”
-    1279 ms  y = 1 is done                    S1 forwarded it to S4; it is on 5 of 5
+    1279 ms  y = 1 is done                    S1 forwarded it to S4; 5 of 5 voters have the entry
     1320 ms  S2 crashed
-    1349 ms  y = 2 is done                    S4 answered; it is on 4 of 5
+    1349 ms  y = 2 is done                    S4 answered; 4 of 5 voters have the entry
     1420 ms  S4 took a snapshot               up to index 7
     1420 ms  S4 compacted its log             its entries up to index 7 are gone
     1420 ms  S2 restarted
