@@ -60,7 +60,7 @@ func (t *teller) handlingPhrase(a *act) *Phrase {
 		return fixed("{sender}’s message doesn’t reach {node}", a.Peer, mark.To)
 	case a.Kind == stop.GetsDuplicate:
 		return fixed("{node} gets the duplicate of {sender}’s message", a.Node, a.Peer)
-	case isLateAppend(a.decision):
+	case isLateAppend(a.decision) && t.isSound(): // The node compares only indexes and terms.
 		return fixed("{node} ignores the late append: it has these entries already", a.Node)
 	case a.decision != nil && a.decision.Node == a.Node:
 		return PhraseOf(a.decision)

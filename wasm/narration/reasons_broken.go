@@ -12,9 +12,9 @@ import (
 // breaches says for each property what it means to break it. The checker's own reason is exact, but names entries by codes.
 var breaches = map[check.Property]say.Text{
 	check.LeaderAppendOnly:   "A leader has replaced an entry in its own log.",
-	check.LogMatching:        "Two logs have an entry with the same index and term, yet they differ there or before it.",
+	check.LogMatching:        "Entries with the same index and term differ, or come after different entries.",
 	check.LeaderCompleteness: "A leader lacks an entry that was committed in an earlier term, and may overwrite it.",
-	check.StateMachineSafety: "Two nodes have applied different things at the same index, so their state machines may disagree for good.",
+	check.StateMachineSafety: "Different entries have been applied at the same index, so the data may be wrong for good.",
 	check.DurableCommit:      "An entry counts as committed although no majority has it on disk, so the next leader may lack it.",
 	check.ExactlyOnce:        "The state machines no longer apply each request once, in order, and with the same answer.",
 }

@@ -14,7 +14,7 @@ func (t *teller) logReason(a *act) *Phrase {
 	case stop.Accepts:
 		return fixed("The log has changed only in memory so far, and an acknowledgement must wait for the disk.")
 	case stop.StoresOwn:
-		return fixed("Even a leader’s own copy counts only once it is on disk.")
+		return fixed("Even a leader must not count its own copy until it is on disk.")
 	case stop.Stores:
 		return t.storeReason(a)
 	case stop.Overwrites:
@@ -28,7 +28,7 @@ func (t *teller) logReason(a *act) *Phrase {
 	case stop.Commits:
 		return t.commitReason(a)
 	case stop.WithholdsCommit:
-		return fixed("A majority has it, but it is from term {old}, so it is only safe once an entry of term {term} is committed after it.", a.Entry.GetTerm(), a.Term)
+		return fixed("A majority has acknowledged index {index}, but that entry is from term {old}, so it is only safe once an entry of term {term} is committed after it.", a.Last, a.Entry.GetTerm(), a.Term)
 	case stop.LacksCopies:
 		return fixed("The acknowledgements that were on their way are in, and they don’t make a majority.")
 	case stop.LearnsCommit:
@@ -104,6 +104,8 @@ func (t *teller) commitReason(a *act) *Phrase {
 	switch holder := cmp.Or(a.Peer, a.Node); {
 	case a.moment.Effects.First(core.KindMembershipChanged) != nil:
 		return fixed("The voters have changed, and the copies that it has counted are now a majority.")
+	case !t.isSound(): // An acknowledgement doesn't prove that the node has a copy.
+		return fixed("With {node}’s acknowledgement, it has counted a majority.", holder)
 	case a.was().Membership.IsQuorum(func(id core.NodeID) bool { return id == holder }):
 		return fixed("{node} is the only voter, so its copy is all that counts.", holder)
 	case len(a.was().Membership.Outgoing) > 0:
@@ -114,10 +116,8 @@ func (t *teller) commitReason(a *act) *Phrase {
 		return fixed("{node}’s copy makes a majority for index {index}, and that commits everything before it, too.", holder, a.Last)
 	case a.hasEntryOfKind(view.KindConfiguration):
 		return fixed("{node}’s copy makes a majority of those who were voters before this change, and only they count.", holder)
-	case t.isSound():
-		return fixed("{node}’s copy makes a majority, so every future leader will have this entry.", holder)
 	default:
-		return fixed("With {node}’s acknowledgement, it has counted a majority.", holder)
+		return fixed("{node}’s copy makes a majority, so every future leader will have this entry.", holder)
 	}
 }
 
@@ -155,10 +155,10 @@ func (t *teller) snapshotReason(a *act) *Phrase {
 			return fixed("The snapshot doesn’t list it as a member, so it can’t install it.")
 		}
 		if c.Kind == view.CheckUncommitted {
-			return fixed("It has already committed index {index}, so the snapshot has nothing new for it.", a.Last)
+			return fixed("It has already committed index {index}, so it sees nothing new in the snapshot.", a.Last)
 		}
 	case stop.Installs:
-		why := say.Fill("The snapshot holds the result of all entries up to index {index}, so it replaces the state machine.", a.Last)
+		why := say.Fill("The snapshot holds the sender’s data as of index {index}, so it replaces the state machine.", a.Last)
 		if a.was().Log.Last().Index > a.Last {
 			why = say.Sentences(why, say.Text("The log had no entry with that index and term, so all of the log goes, even later entries. A matching log would stay."))
 		}

@@ -49,7 +49,7 @@ func (d Description) WithRestartDetails(h *history.History) *Description {
 
 // describeDisk says what a node that is down will find on its disk, apart from a snapshot.
 func describeDisk(n *view.Node) say.Text {
-	vote, entries := say.Text("no vote yet"), say.Text("no entries")
+	vote, entries := say.Text("no vote on record"), say.Text("no entries")
 	if n.Saved.Vote != 0 {
 		vote = say.Fill("its vote for {candidate}", n.Saved.Vote)
 	}

@@ -69,7 +69,7 @@ func describeVote(d *view.Decision, c view.Check) say.Text {
 	case d.Decider().Kind == view.CheckTerm: // The node has forgotten its vote in that earlier term.
 		return "not checked"
 	case c.Holder == 0:
-		return say.Fill("unused in term {term}", c.Left.Term)
+		return say.Fill("remembers no vote in term {term}", c.Left.Term)
 	case c.Holder == d.Node:
 		return "voted for itself"
 	}
