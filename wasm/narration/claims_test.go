@@ -196,3 +196,12 @@ func TestStopsAboutStorageSayOnlyWhatApplies(t *testing.T) {
 		})
 	}
 }
+
+func TestARetryNamesTheHintAndWhatTheLeaderMakesOfIt(t *testing.T) {
+	for script, sentence := range map[string]string{
+		"hint-of-an-earlier-term": "S3 refused, and hinted that it has term 1 at index 4, so S1 skips its own entries from later terms.",
+		"hint-of-a-short-log":     "S3 refused, and hinted that the logs can’t match beyond index 1, so S1 jumps to the entry after it.",
+	} {
+		require.Equal(t, sentence, openCase(t, script).goBackTo("S1 retries from index 2 for S3").Sentence)
+	}
+}

@@ -94,8 +94,13 @@ func stepBackReason(a *act) *Phrase {
 		return fixed("{follower} refused, but it has already acknowledged index {index}, so {leader} goes no further back.", a.Peer, a.Last, a.Node)
 	}
 	wasProbing := ProgressOf(a.was(), a.Peer).State == "StateProbe" // Otherwise the library ignores the hint, and goes back to Match.
-	if wasProbing && a.nextIndex() < a.Last {
-		return fixed("{follower} said that it lacks {leader}’s entry at index {index}, and hinted where the logs may match, so {leader} jumps there.", a.Peer, a.Node, a.Last)
+	switch jumps := wasProbing && a.nextIndex() < a.Last; {
+	case jumps && a.nextIndex() <= a.Hint.Index:
+		return fixed("{follower} refused, and hinted that it has term {term} at index {index}, so {leader} skips its own entries from later terms.",
+			a.Peer, a.Hint.Term, a.Hint.Index, a.Node)
+	case jumps && a.nextIndex() == a.Hint.Index+1:
+		return fixed("{follower} refused, and hinted that the logs can’t match beyond index {index}, so {leader} jumps to the entry after it.",
+			a.Peer, a.Hint.Index, a.Node)
 	}
 	return fixed("{follower} said that it lacks {leader}’s entry at index {index}, so {leader} sends its log again, from further back.", a.Peer, a.Node, a.Last)
 }

@@ -24,6 +24,7 @@ type Change struct {
 
 	First, Last core.Index    // the entries that it is about; for a confirmation, Last numbers the read
 	Entry       *raftpb.Entry // the one at Last; nil if it isn't at hand
+	Hint        core.LogID    // for StepsBack: the follower's last entry that may still match, as its refusal names it
 
 	Request core.HandleID
 	Key     string      // of a read
