@@ -76,7 +76,7 @@ func TestLeaderCompletenessCitesItsSection(t *testing.T) {
 
 func TestAReplayStopsAtTheFirstDecisionThatDiffers(t *testing.T) {
 	t.Parallel()
-	for commands, question := range map[string]string{doubleVotes: "Can still vote?", staleRead: "Still the leader?", staleLog + "stabilize\n": "Log long enough?"} {
+	for commands, question := range map[string]string{doubleVotes: "Free to vote?", staleRead: "Still the leader?", staleLog + "stabilize\n": "Log long enough?"} {
 		m := freePlayAfter(t, commands)
 		pagetest.Press(t, m, action.FixDriver)
 		decider, _ := scenetest.RequireTestID(t, m, "decision-decider")

@@ -64,3 +64,17 @@ func TestEachIgnoredRuleIsFramed(t *testing.T) {
 		}
 	}
 }
+
+// The leader only guesses how far the follower's log goes, so a bare index would contradict the picture.
+func TestACompactCardShowsNoValueWithoutItsLabel(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, "add-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\ncrash 3\n"+
+		"propose 1 set x 1\npropose 1 set x 2\nstabilize\nsnapshot 1\ncompact 1 3\nrestart 3\nrun for 300ms\n")
+	for !strings.Contains(cardText(m), "Is S3 behind?") {
+		require.Positive(t, m.Session.Frame.Event, "no stop has the card")
+		pagetest.Press(t, m, action.Back)
+	}
+	require.Equal(t, "S1 sends S3 its snapshot\n"+
+		"   yes: Is S3 behind?\n"+
+		"-> no: Next entry kept? S1’s log starts at 4 to send index 2 < S1 index 4", strings.ReplaceAll(cardText(m), " |", ""))
+}

@@ -138,11 +138,10 @@ func (s sheet) drawCheck(b *ui.Builder, key string, c view.Check, r row, isDecid
 		drawVoters(b, key, c.Tally, s.down)
 	case r.statement != "":
 		b.Text(key, key+".statement", "span", r.statement, "class", "whole")
-	default:
-		showsHeads := s.isCompact && c.Decides
-		drawValue(b, key, ".left", r.heads[0], r.left, showsHeads)
+	case !s.isCompact || c.Decides: // A compact card has no room to label the other values, and without labels they mislead.
+		drawValue(b, key, ".left", r.heads[0], r.left, s.isCompact)
 		b.Text(key, key+".sign", "span", " "+r.sign+" ", "class", "sign", "translate", "no")
-		drawValue(b, key, ".right", r.heads[1], r.right, showsHeads)
+		drawValue(b, key, ".right", r.heads[1], r.right, s.isCompact)
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 func describeStatement(d *view.Decision, c view.Check) row {
 	switch c.Kind {
 	case view.CheckVoteFree:
-		r := row{question: "Can still vote?", statement: describeVote(d, c)}
+		r := row{question: "Free to vote?", statement: describeVote(d, c)}
 		if d.UnknownCandidate {
 			r.note = say.Fill("{candidate} isn’t in its configuration; that isn’t checked", d.Peer)
 		}
@@ -51,7 +51,7 @@ func describeYesOrNo(d *view.Decision, c view.Check) row {
 	}
 	switch c.Kind {
 	case view.CheckInSnapshot:
-		return answer("A member in the snapshot?", "is a member", "isn’t a member")
+		return answer("Does the snapshot list it?", "as a member", "not as a member")
 	case view.CheckMember:
 		return answer("Still a member?", "is a member", "isn’t a member")
 	case view.CheckLeaderKnown:

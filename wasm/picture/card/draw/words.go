@@ -86,7 +86,7 @@ func describeMessageCheck(d *view.Decision, c view.Check) row {
 		return compare(question, note, termValue(l.Term), order(l.Term, r.Term), termValue(r.Term))
 	case view.CheckLastTerm:
 		note := ui.When(l.Term == r.Term, say.Text("a tie: length decides"))
-		return compare("Last term as high?", note, entryValue(l), order(l.Term, r.Term), entryValue(r))
+		return compare("Candidate’s last term as high?", note, entryValue(l), order(l.Term, r.Term), entryValue(r))
 	case view.CheckLength:
 		return compareIndexes("Log long enough?", "", l.Index, r.Index)
 	case view.CheckUncommitted:
@@ -101,7 +101,7 @@ func describeMessageCheck(d *view.Decision, c view.Check) row {
 	case view.CheckMatched:
 		return compareIndexes("Known to match that far?", "", l.Index, r.Index)
 	case view.CheckSnapshotEnd:
-		return compare("Last entry missing?", say.Fill("at index {index}", l.Index), entryValue(l), equality(l.Term, r.Term), entryValue(r))
+		return compare("Lacks the snapshot’s last entry?", say.Fill("at index {index}", l.Index), entryValue(l), equality(l.Term, r.Term), entryValue(r))
 	case view.CheckPrevious:
 		if l.Index == 0 {
 			return row{question: "Entry before matches?", statement: "the log starts here"}
@@ -126,7 +126,7 @@ func describeLogCheck(d *view.Decision, c view.Check) row {
 	indexes := row{heads: [2]say.Text{d.Peer.String(), node}, left: indexValue(l.Index), sign: order(l.Index, r.Index), right: indexValue(r.Index)}
 	switch c.Kind {
 	case view.CheckOwnTerm:
-		terms.question = "From its own term?"
+		terms.question = "Entry from the current term?"
 		return terms
 	case view.CheckTermCommit:
 		terms.question, terms.note = "Commit in own term?", say.Fill("at index {index}", l.Index)
@@ -144,6 +144,7 @@ func describeLogCheck(d *view.Decision, c view.Check) row {
 		indexes.question, indexes.heads[0] = say.Fill("Is {follower} behind?", d.Peer), "may have"
 	default:
 		indexes.question, indexes.note = "Next entry kept?", say.Fill("{node}’s log starts at {index}", d.Node, r.Index)
+		indexes.heads[0] = "to send" // Translators: heads the index of the next entry that a leader has to send to a follower.
 	}
 	return indexes
 }
