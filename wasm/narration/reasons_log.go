@@ -79,13 +79,14 @@ func mismatchReason(a *act) *Phrase {
 	case c.Kind != view.CheckPrevious:
 		return nil
 	case c.Right.Index == 0:
-		return because("The request continues after index {index}, but its log is empty.", "The request continues after index {index}, but their logs are empty.", c.Left.Index)
+		return because("Its log is empty, so it lacks entry {index}, which the request builds on.",
+			"Their logs are empty, so they lack entry {index}, which the request builds on.", c.Left.Index)
 	case c.Right.Term == 0:
-		return because("The request continues after index {index}, but its log ends at index {last}.",
-			"The request continues after index {index}, but their logs end at index {last}.", c.Left.Index, c.Right.Index)
+		return because("Its log ends at index {last}, so it lacks entry {index}, which the request builds on.",
+			"Their logs end at index {last}, so they lack entry {index}, which the request builds on.", c.Right.Index, c.Left.Index)
 	default:
-		return because("The request continues after index {index}, where it has a different entry from {leader}’s.",
-			"The request continues after index {index}, where they have a different entry from {leader}’s.", c.Left.Index, a.Peer)
+		return because("Its entry at index {index} differs from {leader}’s, which the request builds on.",
+			"Their entries at index {index} differ from {leader}’s, which the request builds on.", c.Left.Index, a.Peer)
 	}
 }
 

@@ -53,7 +53,7 @@ func (m *Model) drawHeader(g *vdom.Group, parent string) {
 	g.AddText(header, header+".title", "h2", "The library’s source", "class", "aside")
 	about := g.Add(header, header+".about", "p")
 	g.AddText(about, header+".name", "b", "etcd/raft "+library.Version, "translate", "no")
-	g.AddText(about, header+".copy", "span", "This tab runs the only modified copy that Glassraft ships, to record each line.")
+	g.AddText(about, header+".copy", "span", "This copy is modified to record which lines run.")
 	addButton(g, about, header+".licence", "Licence", commandLicence, "", "class", "source-link", "data-testid", "source-licence", "aria-expanded", fmt.Sprint(m.showsLicence))
 	addButton(g, header, Root+".mode", either(m.browsing, "Back to the event", "Browse the library"), commandBrowse, "", "class", "source-link", "data-testid", "source-browse")
 	if m.showsLicence {

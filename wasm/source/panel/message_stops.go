@@ -71,10 +71,10 @@ func describeStop(j *follow.Journey, stop follow.Stop) (title, about say.Text) {
 	case follow.UnknownEarlier:
 		return "Earlier stops", "The line that sent this message was not found among the events that were searched."
 	case follow.Queued:
-		// Translators: A slice is Go's list.
-		return "Into a slice", "raft.send only appends it to r.msgs. There it stays until the driver asks for a Ready."
+		// Translators: A stop on a message's way.
+		return "Queued", "raft.send only appends it to r.msgs. There it stays until the driver asks for a Ready."
 	case follow.QueuedAfterWrite:
-		return "Waits in a slice", "A vote or an acknowledgement is a promise, so it waits in r.msgsAfterAppend for the write."
+		return "Waits in a queue", "A vote or an acknowledgement is a promise, so it waits in r.msgsAfterAppend for the write."
 	case follow.HandedOut:
 		return "In a Ready", say.Fill("{node}’s driver asks for a Ready, and finds the message in Ready.Messages.", from)
 	case follow.KeptForAdvance:

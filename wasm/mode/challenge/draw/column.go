@@ -118,7 +118,7 @@ func drawReasons(b *ui.Builder, parent string, s *game.Mode) {
 		drawLead(b, answer, "challenge.refuted", "box bad", "challenge-refuted", "Not convincing.",
 			cmp.Or(s.Challenge.Reasons[s.Reason].Why, "Keep trying, or look for another reason."), "data-in-view", "yes")
 	}
-	b.Text(parent, "challenge.every", "p", "Every challenge offers this answer, and only some are impossible.", "class", "how")
+	b.Text(parent, "challenge.every", "p", "Every challenge offers this answer, even one that can be solved.", "class", "how")
 }
 
 // drawFooter draws Undo and, beside it, the help while the challenge is open, or else the way on.

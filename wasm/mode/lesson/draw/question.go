@@ -75,7 +75,7 @@ func drawTryIntroduction(b *ui.Builder, m *app.Model, parent string, l player.Sl
 	}
 	text := say.Text("An experiment: try any of the options.")
 	if l.Question != "" && !hasAudience {
-		text = say.Text("First, an experiment. The answer comes after it.")
+		text = say.Text("Try these first. Then you’ll see the right answer.")
 	}
 	b.Text(parent, "lesson.experiment", "p", text, "class", "hint", "data-testid", "lesson-experiment")
 }

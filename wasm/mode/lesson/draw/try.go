@@ -64,6 +64,9 @@ func ownLabel(m *app.Model, id action.ID) say.Text {
 	case hasNext:
 		return say.Fill("Next: {option}", try.Options[next].Text)
 	case try != nil && try.GoesOnWith >= 0 && !m.Lessons.Playback().Active():
+		if try.Shown >= 0 && try.Shown != try.GoesOnWith {
+			return say.Fill("Undo and go on with {letter}", optionLetter(try.GoesOnWith))
+		}
 		return say.Fill("Go on with {letter}", optionLetter(try.GoesOnWith))
 	case m.Lessons.Player().ShowsOption() && !m.Lessons.Playback().Active():
 		return "Undo and continue"
