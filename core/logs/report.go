@@ -114,7 +114,7 @@ func (r *Reader) report(d *analysis.Cluster, o Options) *Report {
 	w.writeUnknowns()
 	w.writeFormNotes()
 	w.out.Unknown = append(w.out.Unknown, r.Missing(o)...)
-	w.writeMembers()
+	w.writeMembers() // must come after every section that cites a line
 	w.writeRoster()
 	w.writeProgramNotes()
 	w.markReplaced()

@@ -78,33 +78,27 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 			add(at, record.Hour, func() Incident { return incident })
 		}
 	}
-	began := map[*analysis.Member]*fact.Fact{}  // the first line of each member's latest incident about a snapshot
-	copied := map[*analysis.Member]*fact.Fact{} // the last line about a snapshot for each member
-	installed := map[*fact.Fact]*fact.Fact{}    // for the first line of an incident, the line that shows the snapshot's arrival
+	copied := map[fact.Kind]map[*analysis.Member]*fact.Fact{fact.SnapshotSent: {}, fact.RestoredSnapshot: {}} // the last such line
 	for _, f := range w.Cluster.Facts {
 		if m := w.Cluster.SnapshotReceiver(f); m != nil {
-			// raft logs one snapshot in two lines, the leader logs it too, and the leader may try several times.
-			if last := copied[m]; last == nil || f.At-last.At > w.Cluster.GracePeriod() && f.Last.Index != last.Last.Index {
-				began[m] = f
-				add(f.At, record.Second, func() Incident { return w.snapshotIncident(f, installed[f], m.Name) })
+			// The leader logs one snapshot in two lines, and may try several times.
+			if last := copied[f.Kind][m]; last == nil || f.At-last.At > w.Cluster.GracePeriod() && f.Last.Index != last.Last.Index {
+				add(f.At, record.Second, func() Incident { return w.snapshotIncident(f, m.Name) })
 			}
-			copied[m] = f
-			if f.Kind == fact.RestoredSnapshot {
-				installed[began[m]] = cmp.Or(installed[began[m]], f)
-			}
+			copied[f.Kind][m] = f
 		}
 	}
 	return all
 }
 
-// snapshotIncident explains that a member needed a snapshot. installed is nil if no line shows that the snapshot arrived.
-func (w *reportWriter) snapshotIncident(first, installed *fact.Fact, name string) Incident {
+// snapshotIncident explains that a member got a snapshot, or that the leader began a transfer, which may have failed.
+func (w *reportWriter) snapshotIncident(f *fact.Fact, name string) Incident {
 	title := name + " got a full copy of the data"
-	claims := []Claim{w.claim([]*fact.Fact{first, installed}, "%s was so far behind that the leader no longer had the entries it lacked.", name)}
-	if installed == nil {
+	if f.Kind == fact.SnapshotSent {
 		title = "The leader started sending " + name + " a snapshot"
 	}
-	return Incident{When: w.FormatTime(first.At, first.Coarse), Title: title, Claims: claims}
+	return Incident{When: w.FormatTime(f.At, f.Coarse), Title: title, Claims: []Claim{
+		w.claim([]*fact.Fact{f}, "%s was so far behind that the leader no longer had the entries it lacked.", name)}}
 }
 
 // absenceTitle returns the title of an absence's incident.

@@ -1,7 +1,9 @@
 package logs
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -84,22 +86,23 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 	return []Claim{verdict}
 }
 
-// listClusterIDs says which member has which cluster ID, as far as some lines give both IDs.
-func (w *reportWriter) listClusterIDs(lines []*fact.Fact) []Claim {
-	var pairs []string
-	var proofs []*fact.Fact
+// listClusterIDs returns a claim for each cluster ID in some lines, with the members that the lines assign to it.
+func (w *reportWriter) listClusterIDs(lines []*fact.Fact) (claims []Claim) {
+	members, proofs := map[fact.ID][]string{}, map[fact.ID][]*fact.Fact{}
 	for _, f := range lines {
-		for _, ids := range [][2]fact.ID{{f.Member, f.Cluster}, {f.Peer, f.PeerCluster}} {
-			pair := fmt.Sprintf("%x for member %s", ids[1], w.FormatID(ids[0]))
-			if ids[0] != 0 && ids[1] != 0 && len(pairs) < wording.ListedNamesMax && !slices.Contains(pairs, pair) {
-				pairs, proofs = append(pairs, pair), append(proofs, f)
+		for _, side := range []struct{ cluster, member fact.ID }{{f.Cluster, f.Member}, {f.PeerCluster, f.Peer}} {
+			proofs[side.cluster] = append(proofs[side.cluster], f)
+			if id := w.FormatID(side.member); side.member != 0 && !slices.Contains(members[side.cluster], id) {
+				members[side.cluster] = append(members[side.cluster], id)
 			}
 		}
 	}
-	if pairs == nil {
-		return nil
+	delete(proofs, 0)
+	for _, id := range slices.Sorted(maps.Keys(proofs))[:min(len(proofs), wording.ListedNamesMax)] {
+		owners := cmp.Or(say.List(wording.ShortenList(members[id], "other")), "a member that the lines don't name")
+		claims = append(claims, w.claim(proofs[id], "The cluster ID %x belongs to %s.", id, owners))
 	}
-	return []Claim{w.claim(proofs, "The logs give the cluster ID %s.", say.List(pairs))}
+	return claims
 }
 
 // commonEnds returns the members that are an end of every connection that some lines name.

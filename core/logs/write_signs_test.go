@@ -1,6 +1,7 @@
 package logs_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -21,8 +22,8 @@ func TestOnlyAnInstalledSnapshotCountsAsArrived(t *testing.T) {
 	require.NotContains(t, text, arrived)
 
 	text = explain(t, read(t, []log{leader, follower}), logs.Options{})
-	require.Contains(t, text, arrived)
-	require.NotContains(t, text, "started sending")
+	require.Contains(t, text, "10:00:00.100 The leader started sending")
+	require.Regexp(t, `10:00:01.100 \S+ `+arrived, text)
 }
 
 func TestAClusterIDMismatchGivesTheIDsAndTheFlagForNewMembers(t *testing.T) {
@@ -32,9 +33,13 @@ func TestAClusterIDMismatchGivesTheIDsAndTheFlagForNewMembers(t *testing.T) {
 		`"remote-peer-cluster-id":"c1c1c1c1c1c1c1c1","local-member-id":"a1a1a1a1a1a1a1a1","local-member-cluster-id":"d4d4d4d4d4d4d4d4"}` + "\n"}}
 
 	text := explain(t, read(t, mismatch), logs.Options{})
-	require.Contains(t, text, "d4d4d4d4d4d4d4d4 for member a1a1a1a1a1a1a1a1 and c1c1c1c1c1c1c1c1 for member b2b2b2b2b2b2b2b2")
+	require.Contains(t, text, "The cluster ID d4d4d4d4d4d4d4d4 belongs to a1a1a1a1a1a1a1a1.")
+	require.Contains(t, text, "The cluster ID c1c1c1c1c1c1c1c1 belongs to b2b2b2b2b2b2b2b2.")
 	require.Contains(t, text, "`--initial-cluster-state=existing`")
 	require.NotContains(t, text, "no lines about raft")
+
+	received := log{"etcd.log", strings.Replace(mismatch[0].text, "remote-peer-id", "remote-peer-server-name", 1)}
+	require.Contains(t, explain(t, read(t, []log{received}), logs.Options{}), "c1c1c1c1c1c1c1c1 belongs to a member that the lines don't name")
 
 	require.NotRegexp(t, "a1a1|b2b2|c1c1|d4d4", explain(t, read(t, mismatch), logs.Options{Anonymous: true}))
 }
