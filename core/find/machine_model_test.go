@@ -151,6 +151,8 @@ func TestAModelWithoutRetriesJudgesNoRetry(t *testing.T) {
 	find.NeverAgain(test, lockWorld("no sessions", withModel), text)
 	require.Empty(t, test.errors)
 	require.Contains(t, test.logs, "a retry although World.Retries is not set")
+	find.NeverAgain(test, lockWorld("no sessions"), text+"expect violated(Exactly Once) > 0\n")
+	require.Contains(t, test.logs, "note: set World.Retries")
 	find.NeverAgain(test, lockWorld("no sessions", withModel, withRetries), text)
 	require.Contains(t, test.errors, "A retry doesn't get the first answer again")
 }

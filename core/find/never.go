@@ -109,7 +109,7 @@ func (w World) logResult(t T, result Result, c script.Condition) {
 	if w.Machine != nil && result.Coverage[checksOwnMachine] > 0 {
 		t.Logf("note: set World.Model to have the answers of your state machine judged")
 		if !w.Retries {
-			t.Logf("note: set World.Retries to have retried requests checked, if the state machine has sessions")
+			t.Logf(retriesNote)
 		}
 	}
 	for _, fault := range result.KnownFaults() {
@@ -195,7 +195,8 @@ func NeverAgain(t T, w World, text string) {
 		t.Errorf("the script has no commands to play")
 		return
 	}
-	if slices.ContainsFunc(properties, check.Property.IsStepRule) { // Never leaves the option out if the bug shows anyway.
+	if slices.ContainsFunc(properties, check.Property.IsStepRule) {
+		// The scripts that Never prints omit check-steps if the bug shows without it.
 		file.Config.CheckSteps = file.Config.CheckSteps || w.Config.CheckSteps
 	}
 	if strings.Contains(text, panicInGet) {
@@ -225,6 +226,10 @@ func NeverAgain(t T, w World, text string) {
 		for _, gap := range append(played.Gaps(), played.RecoveryGaps()...) {
 			t.Logf("note: %s", gap.Reason)
 		}
+		mayNeedRetries := slices.Contains(properties, check.ExactlyOnce) || slices.Contains(properties, check.Linearizability)
+		if w.Machine != nil && !w.Retries && mayNeedRetries {
+			t.Logf(retriesNote)
+		}
 		w.logRejection(t, file, r)
 	}
 }
@@ -242,6 +247,8 @@ func (w World) logRejection(t T, file *script.File, r *Run) {
 		t.Logf("note: %v%s", r.machine.CheckAccepted(), hint)
 	}
 }
+
+const retriesNote = "note: set World.Retries to have retried requests checked, if the state machine has sessions"
 
 // panicInGet is in the say line of a script that Never prints for a panic in Get. Such a script expects a violation of
 // Linearizability, but needs no model to show it.
