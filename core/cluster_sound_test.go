@@ -31,6 +31,12 @@ func TestARunStaysUnsoundOnceAnAssumptionIsBroken(t *testing.T) {
 			require.False(t, w.C.IsSound())
 			w.Do(core.Crash{Node: 3})
 			w.Do(core.Restart{Node: 3})
+			if w.C.Nodes()[0].Up() {
+				w.Do(core.Crash{Node: 1})
+			}
+			correct, err := script.ParseLine("restart 1 without=none break=none")
+			require.NoError(t, err)
+			w.Do(correct)
 			require.False(t, w.C.IsSound())
 		})
 	}

@@ -111,6 +111,8 @@ func (n *Narrator) whyCampaigning(id, orderedBy core.NodeID) string {
 		return say.Fill("{leader} handed over to it", orderedBy)
 	case old == nil || old.ID() == id || !n.had(core.KindTimerFired):
 		return ""
+	case !n.cluster.IsSound(): // A term may have had several leaders, and the node may have followed another one.
+		return ""
 	}
 	var reasons []string
 	if n.losses.missed[id].Has(old.ID()) {
@@ -148,7 +150,7 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 		cause = say.Text("the first leader")
 	case others != 0:
 		cause = fillFor(others, "{node} still thinks that it leads", "{nodes} still think that they lead")
-	case cause == "" && voters != 0:
+	case cause == "" && voters != 0 && n.cluster.IsSound(): // Otherwise its voters may have voted again since.
 		cause = say.Fill("{voters} voted for it", listOf(voters))
 	case cause == "" && membership.VotersOf(n.node(id).Membership()).WithoutMajority(nodeset.Of(id)) == 0:
 		cause = say.Text("its own vote is a majority")

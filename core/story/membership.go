@@ -95,6 +95,9 @@ func (n *Narrator) tellMembership(fx core.MembershipChanged) {
 	case len(before.Voters) > 0:
 		item.Text = differenceText(before, m)
 	}
+	if !n.cluster.IsSound() { // The other nodes may never make this change.
+		item.Text = say.Fill("{change}, according to {node}", item.Text, fx.Node)
+	}
 	s.index, s.latest = fx.ID.Index, m
 	n.tell(item.as(KindPlain))
 }

@@ -62,7 +62,8 @@ func (n *Narrator) tellSnapshotSent(m *core.Message) {
 		item.Text = say.Fill("{leader} sent {count} snapshots to {followers}", from, f.count, listOf(f.nodes))
 	}
 	// A leader knows only what a follower has acknowledged, so the follower may have more than it seems to.
-	item.Cause = say.Fill("{leader} has compacted the entries that it would send", from)
+	// In an unsound run, a follower may also have acknowledged more than the leader has.
+	item.Cause = say.Fill(pick(n.cluster.IsSound(), "{leader} has compacted the entries that it would send", "{leader} can’t continue from its log"), from)
 	n.retell(f, item.as(KindPlain))
 }
 

@@ -143,7 +143,7 @@ func (r responseExplainer) explainHeartbeatResponse() (say.Text, say.Text) {
 	}
 	text := say.Sentences(r.m.arrivalText(), describeConfirmedReads(r.delivery))
 	switch match, last := r.knows.Match, r.now.Log.Last().Index; {
-	case match == last:
+	case match >= last: // In an unsound run, a follower may acknowledge more than the leader has.
 	case match == 0:
 		text = say.Sentences(text, say.Fill("{receiver} doesn’t know yet where the two logs match.", r.m.To))
 	default:

@@ -239,7 +239,7 @@ func describeOptionChanges(s nodeStep) string {
 func describeDurableMachine(s nodeStep) string {
 	n := s.now
 	text := say.Text("Its state machine is also on disk, but hasn’t applied anything yet.")
-	if s.breakTookEffect(core.BreakAppliedUnset) || s.breakTookEffect(core.BreakAppliedUnsetGuarded) {
+	if s.after.unsound { // The applied index that raft was given may not be the state machine's.
 		text = say.Text("Its state machine is also on disk.")
 	} else if n.Applied > 0 {
 		text = say.Fill("Its state machine is also on disk, and continues after index {index}.", n.Applied)

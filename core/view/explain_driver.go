@@ -35,7 +35,11 @@ func describeSnapshotTransfers(s *step) string {
 	text := ""
 	for _, p := range now.Progress {
 		if p.is(tracker.StateSnapshot) && p.Pending != was.progressOf(p.Node).Pending {
-			text = say.Sentences(text, say.Fill("{node} no longer has the entries that {follower} needs, so it will send a snapshot up to index {index}.", fx.Node, p.Node, p.Pending))
+			why := say.Text("{node} no longer has the entries that {follower} needs, so it will send a snapshot up to index {index}.")
+			if s.after.unsound { // The follower may have acknowledged more than the leader has.
+				why = "{node}’s log lacks the entry at which it would continue for {follower}, so it will send a snapshot up to index {index}."
+			}
+			text = say.Sentences(text, say.Fill(why, fx.Node, p.Node, p.Pending))
 		}
 	}
 	return text

@@ -91,7 +91,7 @@ func describeConfirmedReads(d delivery) string {
 	case m.LastRead <= now:
 		text = say.Sentences(text, say.Count(m.LastRead, "A majority has already confirmed it.", "A majority has already confirmed them."))
 	case !d.now.isVoter(m.From):
-		text = say.Sentences(text, say.Fill("But {sender} isn’t a voter, so its response doesn’t count.", m.From))
+		text = say.Sentences(text, say.Fill("But {sender} isn’t a voter in {receiver}’s configuration, so its response doesn’t count.", m.From, m.To))
 	default:
 		text = say.Sentences(text, say.Fill("The response counts, but read {number} still needs a {majority}.", now+1, d.now.quorumText()))
 	}

@@ -131,7 +131,7 @@ func sendingPhrase(m *raftpb.Message, to string) string {
 		}
 		return say.Fill("responds to {receivers}’s heartbeat", to) // Translators: A verb phrase after a node's name, for {action} or {actions}.
 	case raftpb.MsgSnap:
-		return say.Fill("sends {receivers} a snapshot up to index {index}, because it no longer has the entries needed there", to, m.GetSnapshot().GetMetadata().GetIndex()) // Translators: A verb phrase after a node's name, for {action} or {actions}.
+		return say.Fill("sends {receivers} a snapshot up to index {index}, because it can’t continue from its log", to, m.GetSnapshot().GetMetadata().GetIndex()) // Translators: A verb phrase after a node's name, for {action} or {actions}.
 	case raftpb.MsgProp:
 		return say.Fill("forwards the proposal to {receivers}", to) // Translators: A verb phrase after a node's name, for {action} or {actions}.
 	case raftpb.MsgTimeoutNow:

@@ -54,7 +54,7 @@ func TestEveryTypeOfMessageHasWords(t *testing.T) {
 		},
 		raftpb.MsgHeartbeat:      {{&raftpb.Message{}, "sends S2 a heartbeat"}},
 		raftpb.MsgHeartbeatResp:  {{&raftpb.Message{}, "responds to S2’s heartbeat"}},
-		raftpb.MsgSnap:           {{&raftpb.Message{Snapshot: snapshot}, "sends S2 a snapshot up to index 11, because it no longer has the entries needed there"}},
+		raftpb.MsgSnap:           {{&raftpb.Message{Snapshot: snapshot}, "sends S2 a snapshot up to index 11, because it can’t continue from its log"}},
 		raftpb.MsgProp:           {{&raftpb.Message{Entries: []*raftpb.Entry{x}}, "forwards the proposal to S2"}},
 		raftpb.MsgTransferLeader: {{&raftpb.Message{From: new(uint64(3))}, "passes the request to hand leadership to S3 on to S2"}},
 		raftpb.MsgTimeoutNow:     {{&raftpb.Message{}, "tells S2 to campaign at once"}},

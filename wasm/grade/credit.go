@@ -45,7 +45,8 @@ func (m *match) doubtFittingClues(clues []clue) {
 		if c.fitsNamesakes() && mayNameUploader && !hasID {
 			m.others = union(m.others, c.students)
 			doubt := say.Fill("“{name}” fits several students, and only “{detail}” tells them apart.", quoted(c.text), quoted(detail.text))
-			if isListOfNames := detail.kind == kindName && strings.Contains(c.text, detail.text); isListOfNames {
+			containsWholeName := detail.kind == kindName && strings.Contains(c.text, detail.text)
+			if containsWholeName {
 				doubt = say.Fill("“{name}” also fits another student, who may be a partner.", quoted(c.text))
 			}
 			m.doubt(doubt)

@@ -123,7 +123,7 @@ func (g *gradebook) describeConcerning(i int) (notes []string) {
 		for _, owner := range r.match.students {
 			names = append(names, g.class.students[owner].label())
 		}
-		notes = append(notes, say.Fill("{source} names this student, but counts for {students}. If they worked together, add this student as a partner.", r.row.Source, say.List(names)))
+		notes = append(notes, say.Fill("{source} names this student, but counts for {students}. If they worked together, give the result to all of them.", r.row.Source, say.List(names)))
 	}
 	return notes
 }

@@ -12,7 +12,8 @@ import (
 func (t *teller) logReason(a *act) *Phrase {
 	switch a.Kind {
 	case stop.Accepts:
-		return fixed("The log has changed only in memory so far, and an acknowledgement must wait for the disk.")
+		return t.ifSound(fixed("The log has changed only in memory so far, and an acknowledgement must wait for the disk."),
+			fixed("The log has changed only in memory so far."))
 	case stop.StoresOwn:
 		return fixed("Even a leader must not count its own copy until it is on disk.")
 	case stop.Stores:
@@ -110,6 +111,10 @@ func (t *teller) commitReason(a *act) *Phrase {
 	switch holder := cmp.Or(a.Peer, a.Node); {
 	case a.moment.Effects.First(core.KindMembershipChanged) != nil:
 		return fixed("The voters have changed, and the copies that it has counted are now a majority.")
+	case !t.isSound() && len(a.was().Membership.Outgoing) > 0:
+		return fixed("It has counted a majority of both the old and the new voters.")
+	case !t.isSound() && holder == a.Node:
+		return fixed("Counting itself, it has a majority.")
 	case !t.isSound(): // An acknowledgement doesn't prove that the node has a copy.
 		return fixed("With {node}’s acknowledgement, it has counted a majority.", holder)
 	case a.was().Membership.IsQuorum(func(id core.NodeID) bool { return id == holder }):
@@ -130,7 +135,7 @@ func (t *teller) commitReason(a *act) *Phrase {
 func applyReason(a *act) *Phrase {
 	switch {
 	case a.moment.Event.Kind() == core.KindRestart:
-		return fixed("After a restart, the state machine catches up by replaying the committed entries from the disk.")
+		return fixed("After a restart, raft replays committed entries from the disk into the state machine.")
 	case a.cause.Kind != stop.LearnsCommit:
 		return fixed("The log is committed up to index {index}, so the state machine may apply it that far.", a.Last)
 	}
@@ -145,7 +150,7 @@ func (t *teller) snapshotReason(a *act) *Phrase {
 	case stop.Compacts:
 		return fixed("It discards the entries up to index {index}, so it can only pass them on as a snapshot.", a.Last)
 	case stop.SendsSnapshot:
-		why := say.Text("It has compacted the entries that it would have to send next.")
+		why := say.Text("Its log lacks the entry that the next request would build on.")
 		if c.Kind == view.CheckKept {
 			why = say.Fill("The next entry to send to {follower} is at index {index}, which {leader} has compacted away.", a.Peer, c.Left.Index, a.Node)
 		}

@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
 )
 
 // allStops presses Back until the run's start, and returns what the page has said on the way.
@@ -31,9 +32,14 @@ func TestStopsInferNothingFromABrokenGuarantee(t *testing.T) {
 		{"unsaved-own-vote", "Its own vote makes a majority", "vote is on disk"},
 		{"one-node-applies-twice", "Different entries have been applied at the same index", "Two nodes"},
 		{"two-leaders-in-a-term", "Entries with the same index and term differ", "Two logs"},
-		{"change-not-applied", "voters 1 3 learners 2", "on each node"},
+		{"change-not-applied", "now counts the votes of S1 and S3", "on each node"},
 		{"forced-beside-the-old-cluster", "only voter in its configuration, so it asks nobody", "needn’t ask"},
-		{"forced-beside-the-old-cluster", "S1 commits x=1. With S1’s acknowledgement", "is the only voter, so"},
+		{"forced-beside-the-old-cluster", "S1 commits x=1. Counting itself, it has a majority", "is the only voter, so"},
+		{"follower-ahead-of-its-leader", "Its log lacks the entry", "has compacted the entries"},
+		{"entries-applied-again", "raft replays committed entries", "catches up"},
+		{"entry-skipped-before-a-read", "applied index has reached it", "has applied that much"},
+		{"acknowledged-before-the-write", "only in memory so far.", "must wait for the disk"},
+		{"one-of-two-was-forwarded", "For one of them: S2 forwarded it", "at S1. S2 forwarded it"},
 	} {
 		t.Run(row.script, func(t *testing.T) {
 			said := openCase(t, row.script).allStops()
@@ -75,4 +81,14 @@ func TestAfterAWipedDiskAFailureIsOnlyOneNodesView(t *testing.T) {
 	l.play("go; crash $F; wipe-disk $F; partition $L; propose $L set x 1; go; propose $N set x 2; go; heal; go")
 	require.Contains(t, l.text.String(), "was overwritten by one that it counts as committed")
 	require.NotContains(t, l.text.String(), "this attempt has failed")
+}
+
+func TestAPanicDoesNotRuleOutARepair(t *testing.T) {
+	m := pagetest.Scripted(t, "config break=messages-shared\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize\nread 2 x\nstabilize\n")
+	for i := 0; m.Session.Situation() == nil; i++ {
+		require.Less(t, i, 50)
+		pagetest.Click(t, m, action.Next, "")
+	}
+	require.Contains(t, m.Session.Situation().Sentence, "S1 has panicked")
+	require.NotContains(t, m.Session.Situation().Sentence, "No safe repair")
 }

@@ -10,11 +10,11 @@
     300 ms  S3 was forced into a new cluster   it is the only voter
     300 ms  S3 restarted
     300 ms  x = 1 is lost on S3                it applied another entry instead, although the client was told “ok”
-    300 ms  S1 was removed                     the voters are S2 and S3
+    300 ms  S1 was removed, according to S3    the voters are S2 and S3
     300 ms  x = 2 is lost on S3                it applied another entry instead, although the client was told “ok”
-    300 ms  S2 was removed                     S3 is the only voter
+    300 ms  S2 was removed, according to S3    S3 is the only voter
     300 ms  State Machine Safety was violated  S3 applies entry 2 (term 2), but S1 applied an entry from term 1 at that index
-    568 ms  S3 won term 3                      it timed out, because S1 was down
+    568 ms  S3 won term 3                      its own vote is a majority
     568 ms  Leader Completeness was violated   S3 becomes leader of term 3 without entry 9 (term 1), which S1 considered committed in term 1
     568 ms  x = 3 is lost on S3                it applied another entry instead, although the client was told “ok”
    1300 ms  S3 crashed                         it was the leader of term 3
@@ -23,4 +23,4 @@
    1457 ms  S3 won term 4                      its own vote is a majority
    1457 ms  x = 4 is lost on S3                it applied another entry instead, although the client was told “ok”
    1457 ms  x = 5 is lost on S3                it applied another entry instead, although the client was told “ok”
-   1457 ms  y = 1 was committed after all      but nobody was told “ok”
+   1457 ms  y = 1 took effect                  but nobody was told “ok”

@@ -8,7 +8,7 @@
      0 ms  S2 restarted
      0 ms  The network was healed
      0 ms  S3 was told to campaign
-     0 ms  S3 won term 2                      S2 voted for it
+     0 ms  S3 won term 2
      0 ms  Leader Completeness was violated   S3 becomes leader of term 2 without entry 2 (term 1), which S1 considered committed in term 1
      0 ms  x = 1 is lost on S3                it applied another entry instead, although the client was told “ok”
      0 ms  State Machine Safety was violated  S3 applies entry 2 (term 2), but S1 applied an entry from term 1 at that index

@@ -149,7 +149,7 @@ func (a *audit) checkItem(item story.Item) {
 		r.denied = item.Text
 	case says("is done"), says("was answered"):
 		a.claim("is done", r.written && r.wasTold(fsm.StatusOK), item)
-	case says("was committed"):
+	case says("was committed"), says("took effect"):
 		a.claim("was committed", r.written, item)
 	case says("returned"):
 		a.claim("returned", r.has(core.Answered), item)
