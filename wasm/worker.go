@@ -135,9 +135,9 @@ func (p *page) checkDraft(text string) {
 }
 
 // grade has the worker grade results. kind says whether the files are "results", or the teacher's "challenges", "class" or
-// "settings". While the dialog is open, the earlier files count, too.
+// "settings". The earlier files count too, unless Grades.KeepsResults says otherwise.
 func (p *page) grade(kind string, files js.Value) {
-	if !p.model.Grades.IsOpen() {
+	if !p.model.Grades.KeepsResults() {
 		host.Call("forgetResults", false)
 	}
 	p.update(app.Grading{})

@@ -88,7 +88,10 @@ func TestTheTeachersOwnFileIsFilledIn(t *testing.T) {
 	p.press("grade-against-0")
 	p.WaitUntil(t, "document.activeElement === "+query(testID("grade-fill-column-0")))
 	require.True(t, evaluate[bool](p, `document.querySelector(".grading .card :is(select, input, button)") === document.activeElement`), "it comes first")
+	const asks = `!dispatchEvent(new Event("beforeunload", { cancelable: true }))`
+	require.False(t, evaluate[bool](p, asks))
 	choose("grade-assign-0-0", "1")
+	p.WaitUntil(t, asks)
 	choose("grade-fill-column-0", "0")
 	choose("grade-fill-points-0", "7,5")
 	p.WaitUntil(t, query(testID("fill-change"))+"?.textContent === 'Kim Lee7,5C3008HW [10]'")
@@ -97,6 +100,7 @@ func TestTheTeachersOwnFileIsFilledIn(t *testing.T) {
 	name, content := p.Download(t, func() { p.clickOnly(testID("grade-save-filled")) })
 	require.Equal(t, "class-graded.csv", name)
 	require.Equal(t, strings.Replace(class, "008;", "008;7,5", 1), string(content))
+	require.False(t, evaluate[bool](p, asks), "the match is in the saved file")
 	// WebKit's bar of downloads moves the dialog, so a second click may miss.
 	_, content = p.Download(t, func() { evaluate[any](p, query(testID("grade-save-assigned"))+".click()") })
 	require.Equal(t, "\ufeffsource,student,name\nKim Lee.txt,008,Kim Lee\n", string(content))

@@ -259,3 +259,29 @@ func TestNoFileIsOlderThanTheLatestChoice(t *testing.T) {
 	require.Equal(t, grades.None, p.has("grade-fill-column-0")[0].Value, "the menu shows what the files have")
 	require.Len(t, p.click("grade-save-book"), 1)
 }
+
+func TestMatchesMadeByHandAreUnsavedUntilAFileHasThem(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	answer := func(student string) {
+		pagetest.Send(t, m, app.Graded{Answer: pagetest.AsJSON(t, table.Answer{
+			Table:    table.Table{Gradebook: &table.Gradebook{}},
+			Settings: table.Settings{Assigned: []table.Assigned{{Source: "a.txt", Students: []string{student}}}},
+		})})
+	}
+	pagetest.Send(t, m, app.Grading{})
+	require.False(t, m.Grades.HasUnsavedMatches())
+	answer("007")
+	pagetest.Act(t, m, action.SaveGrades, "") // This table has no matches in it.
+	require.True(t, m.Grades.HasUnsavedMatches())
+	pagetest.Act(t, m, action.SaveGradebook, "")
+	answer("007")
+	require.False(t, m.Grades.HasUnsavedMatches())
+
+	answer("008")
+	pagetest.Act(t, m, action.CloseDialog, "")
+	pagetest.Send(t, m, app.Grading{})
+	require.True(t, m.Grades.HasUnsavedMatches(), "more files don't replace the table")
+	pagetest.Act(t, m, action.ClearGrades, "")
+	require.False(t, m.Grades.HasUnsavedMatches())
+}

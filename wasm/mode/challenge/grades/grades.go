@@ -29,8 +29,9 @@ type Model struct {
 	// Picked is the key of a result that the teacher wants to give to other students, or "".
 	Picked string
 
-	answered   *table.Answer // Table without the choices that the worker has yet to take
-	waiting    []func()      // they save the files that the teacher asked for while the worker was grading
+	answered   *table.Answer    // Table without the choices that the worker has yet to take
+	waiting    []func()         // they save the files that the teacher asked for while the worker was grading
+	downloaded []table.Assigned // the matches that were made by hand, as of the latest file that has them
 	dialogs    *dialog.Model
 	window     *browser.Window
 	challenges *game.Model
@@ -61,10 +62,22 @@ func New(
 // IsOpen reports whether the dialog is open. All files that the user drops or chooses are then for grading.
 func (m *Model) IsOpen() bool { return m.dialogs.Shows(dialog.Grades) }
 
+// HasUnsavedMatches reports whether the teacher has matched results by hand since they last downloaded the gradebook.
+// The browser stores no data about students, so leaving the page would lose those matches.
+func (m *Model) HasUnsavedMatches() bool {
+	isSame := func(a, b table.Assigned) bool { return a.Source == b.Source && slices.Equal(a.Students, b.Students) }
+	return m.hasTable() && len(m.Table.Settings.Assigned) > 0 && !slices.EqualFunc(m.Table.Settings.Assigned, m.downloaded, isSame)
+}
+
+// KeepsResults reports whether new files are added to the earlier ones. Otherwise they replace them.
+func (m *Model) KeepsResults() bool { return m.IsOpen() || m.HasUnsavedMatches() }
+
 // ShowProgress shows which fraction of the results is graded. At 0, it opens the dialog.
 func (m *Model) ShowProgress(fraction float64) {
 	if fraction == 0 && !m.IsOpen() {
-		m.Table, m.answered, m.waiting = nil, nil, nil // These results replace the earlier ones.
+		if !m.KeepsResults() {
+			m.Table, m.answered, m.waiting, m.downloaded = nil, nil, nil, nil
+		}
 		m.open()
 	}
 	m.Busy, m.Percent, m.Error = true, int(100*fraction), ""
@@ -184,7 +197,13 @@ func (m *Model) save() {
 func (m *Model) hasGradebook() bool { return m.hasTable() && m.Table.Gradebook != nil }
 
 func (m *Model) saveGradebook() {
-	m.window.Send(browser.Download{Name: "gradebook.csv", Type: "text/csv", Bytes: []byte(m.Table.Gradebook.CSV)})
+	m.downloadWithMatches(browser.Download{Name: "gradebook.csv", Type: "text/csv", Bytes: []byte(m.Table.Gradebook.CSV)})
+}
+
+// downloadWithMatches saves a file that reflects the matches made by hand.
+func (m *Model) downloadWithMatches(file browser.Download) {
+	m.downloaded = m.Table.Settings.Assigned
+	m.window.Send(file)
 }
 
 func (m *Model) canSaveAssigned() bool {
@@ -192,7 +211,7 @@ func (m *Model) canSaveAssigned() bool {
 }
 
 func (m *Model) saveAssigned() {
-	m.window.Send(browser.Download{Name: "assigned.csv", Type: "text/csv", Bytes: []byte(m.Table.Gradebook.Assigned)})
+	m.downloadWithMatches(browser.Download{Name: "assigned.csv", Type: "text/csv", Bytes: []byte(m.Table.Gradebook.Assigned)})
 }
 
 // whenGraded returns an action that saves a file, if there is one, once it includes the teacher's latest choice. A click on a button
@@ -227,11 +246,11 @@ func (m *Model) hasFilled() bool {
 
 func (m *Model) saveFilled() {
 	filled := m.Table.Gradebook.Filled
-	m.window.Send(browser.Download{Name: filled.Name, Type: "application/octet-stream", Bytes: filled.Content})
+	m.downloadWithMatches(browser.Download{Name: filled.Name, Type: "application/octet-stream", Bytes: filled.Content})
 }
 
 func (m *Model) clear() {
-	m.Table, m.answered, m.waiting = nil, nil, nil
+	m.Table, m.answered, m.waiting, m.downloaded = nil, nil, nil, nil
 	m.Busy, m.Error, m.Picked = false, "", ""
 	m.findOwn()
 	m.window.Send(browser.ForgetResults{})
