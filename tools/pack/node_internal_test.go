@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -16,7 +17,7 @@ import (
 // make check-js runs this test, because make test-full needs no Node.js.
 func TestNodeResolvesThePlayer(t *testing.T) {
 	t.Parallel()
-	name, archive, err := playerArchive(fstest.MapFS{"embed.html": {}}, "1.2.3", nil)
+	name, archive, err := playerArchive(fstest.MapFS{"embed.html": {}}, "1.2.3", nil, time.Unix(1e9, 0))
 	require.NoError(t, err)
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, name), archive, 0o600))

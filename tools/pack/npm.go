@@ -9,16 +9,12 @@ import (
 	"glassraft/tools/internal/player"
 )
 
-// npmModTime is the modification time of all files in the npm package. npm itself uses this date, since some programs reject
-// earlier times.
-var npmModTime = time.Date(1985, time.October, 26, 8, 15, 0, 0, time.UTC)
-
 // playerFolder is the top-level folder in the npm archive. npm accepts any name; this one lets a page next to the unpacked
 // folder use <glassraft-player> without renaming it.
 const playerFolder = "glassraft-player/"
 
 // playerArchive returns the file name and contents of the npm package that provides <glassraft-player>.
-func playerArchive(site fs.FS, version string, licences []archiveFile) (name string, text []byte, err error) {
+func playerArchive(site fs.FS, version string, licences []archiveFile, built time.Time) (name string, text []byte, err error) {
 	parts, err := player.Files(site, version)
 	if err != nil {
 		return "", nil, err
@@ -30,6 +26,6 @@ func playerArchive(site fs.FS, version string, licences []archiveFile) (name str
 	for _, part := range parts {
 		files = append(files, archiveFile{playerFolder + part.Name, 0o644, part.Text})
 	}
-	text, err = writeTar(files, npmModTime)
+	text, err = writeTar(files, built)
 	return fmt.Sprintf("glassraft-player-%s.tgz", version), text, err
 }

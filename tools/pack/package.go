@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"crypto/sha256"
-	"debug/buildinfo"
 	_ "embed"
 	"errors"
 	"fmt"
@@ -37,6 +36,10 @@ func (c *compiler) pack(ctx context.Context, platforms []platform, dir string, o
 		return err
 	}
 	licences := []archiveFile{{"glassraft/LICENSE", 0o644, licence}, {"glassraft/THIRD_PARTY_LICENSES", 0o644, others}}
+	built, err := releaseTime(ctx, c.root)
+	if err != nil {
+		return err
+	}
 	if err := removeOldPackages(dir); err != nil {
 		return err
 	}
@@ -50,11 +53,11 @@ func (c *compiler) pack(ctx context.Context, platforms []platform, dir string, o
 		return os.WriteFile(filepath.Join(dir, name), text, 0o644)
 	}
 	for _, p := range platforms {
-		if err := write(c.archive(ctx, p, licences)); err != nil {
+		if err := write(c.archive(ctx, p, licences, built)); err != nil {
 			return err
 		}
 	}
-	if err := write(playerArchive(os.DirFS(c.siteDir), web.Version, licences)); err != nil {
+	if err := write(playerArchive(os.DirFS(c.siteDir), web.Version, licences, built)); err != nil {
 		return err
 	}
 	return errors.Join(
@@ -64,16 +67,12 @@ func (c *compiler) pack(ctx context.Context, platforms []platform, dir string, o
 }
 
 // archive compiles the program for a platform and returns the file name and contents of its archive.
-func (c *compiler) archive(ctx context.Context, p platform, licences []archiveFile) (name string, text []byte, err error) {
+func (c *compiler) archive(ctx context.Context, p platform, licences []archiveFile, built time.Time) (name string, text []byte, err error) {
 	path, err := c.build(ctx, p)
 	if err != nil {
 		return "", nil, err
 	}
 	program, err := os.ReadFile(path)
-	if err != nil {
-		return "", nil, err
-	}
-	built, err := commitTime(path)
 	if err != nil {
 		return "", nil, err
 	}
@@ -104,19 +103,19 @@ func removeOldPackages(dir string) error {
 	return nil
 }
 
-// commitTime returns the time of a program's commit. Without Git, it is the earliest that a zip file can hold.
-func commitTime(program string) (built time.Time, err error) {
-	info, err := buildinfo.ReadFile(program)
+// releaseTime returns the date for the files in all packages: that of the checkout's commit. Servers and copying tools
+// compare dates to notice an update, so it must differ between releases, and yet be the same in every build of one.
+// A download of the source has no Git, but its files have the commit's date.
+func releaseTime(ctx context.Context, root string) (time.Time, error) {
+	if date, err := exec.CommandContext(ctx, "git", "-C", root, "log", "-1", "--format=%cI").Output(); err == nil {
+		committed, err := time.Parse(time.RFC3339, strings.TrimSpace(string(date)))
+		return committed.UTC(), err
+	}
+	info, err := os.Stat(filepath.Join(root, "web", "version.go"))
 	if err != nil {
-		return built, err
+		return time.Time{}, err
 	}
-	built = time.Date(1980, time.January, 1, 0, 0, 0, 0, time.UTC)
-	for _, setting := range info.Settings {
-		if setting.Key == "vcs.time" {
-			built, err = time.Parse(time.RFC3339, setting.Value)
-		}
-	}
-	return built, err
+	return info.ModTime().UTC().Truncate(time.Second), nil
 }
 
 // checkTags returns an error if the checkout's commit has the tag of another version.
