@@ -9,6 +9,7 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 		everything = installed + " | active tidy | active worker.wasm | active source.wasm"
 		offered    = "A NEW VERSION OF GLASSRAFT IS READY. YOUR RUN STAYS.,RELOAD,CLOSE"
 		kept       = everything + " | THIS BROWSER NOW KEEPS THE PAGE, AND ALL ITS FEATURES WORK WITHOUT A NETWORK.,CLOSE"
+		moved      = "THIS SITE HAS MOVED OR NEEDS A LOGIN. SAVED WORK STAYS AT THIS ADDRESS. SAVE IT AS A FILE BEFORE YOU RELOAD.,RELOAD,CLOSE"
 		warned     = "THIS RUN CAN'T BE SAVED HERE, AND A RELOAD WOULD LOSE IT. SAVE IT AS A FILE FIRST.,RELOAD,CLOSE"
 	)
 	runModuleTests(t, `
@@ -40,6 +41,13 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 			entries.length = 0;
 			await press("Reload");
 			notice();
+		};
+		const turnAway = async (fakes) => {
+			serviceWorker.controller = found.active;
+			const module = client(fakes);
+			await module.startOfflineClient();
+			while (!$("[data-testid=offline]")) await settle();
+			return module;
 		};
 		const keepWith = async (persist) => {
 			await client({ top: {}, localStorage: forbidden, navigator: { serviceWorker, storage: { persist } } }).showOfflineStatus();
@@ -119,6 +127,15 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 			},
 			{"a run that is saved just in time", `await reload(spy("save", true))`, "save | waiting takeOver | no notice"},
 			{"a run that can't be saved", `await reload(() => false); await press("Reload")`, warned + " | waiting takeOver"},
+			{"a frame of a site that has moved", `await turnAway({ top: {} }); notice()`, "active checkHost | " + moved},
+			{
+				"no update replaces that warning", `await turnAway(); entries.length = 0; found.installing = worker();
+				fire(found, "updatefound"); await become(found.waiting = found.installing); notice()`, moved,
+			},
+			{
+				"its button protects the run", `(await turnAway({ top: {} })).setSaveForReload(() => false);
+				await press("Reload"); notice(); await press("Reload")`, "active checkHost | " + warned + " | reload",
+			},
 			{"a program that has stopped", `await reload(() => raise("exited"))`, warned},
 		})
 }
@@ -208,12 +225,12 @@ func TestServiceWorkerKeepsBuildsApart(t *testing.T) {
 			},
 			{"a build that installs stays", `self.registration.installing = {}; await keep("next", "a", ""); await send("activate"); list()`, "claim | next:a pages:"},
 			{"a build that waits stays", `self.registration.waiting = {}; await keep("next", "a", ""); await send("activate"); list()`, "claim | next:a pages:"},
-			{"tidying", `await keep("old", "a", ""); await send("message", { data: "tidy" }, "a"); list()`, "fetch offline.js HEAD no-store | fetch a | new:a pages:"},
+			{"tidying", `await keep("old", "a", ""); await send("message", { data: "tidy" }, "a"); list()`, "fetch offline.js HEAD no-store manual | fetch a | new:a pages:"},
 			{
 				"a site that is gone", `network = () => ({ status: 410 }); await twoBuilds(); await caches.open("other"); await send("message", { data: "tidy" }); list()`,
-				"fetch offline.js HEAD no-store | unregister | other:",
+				"fetch offline.js HEAD no-store manual | unregister | other:",
 			},
-			{"a server in trouble", `network = () => ({ status: 503 }); await send("message", { data: "tidy" })`, "fetch offline.js HEAD no-store"},
+			{"a server in trouble", `network = () => ({ status: 503 }); await send("message", { data: "tidy" })`, "fetch offline.js HEAD no-store manual"},
 			{
 				"a failed update marks the old pages", `self.registration.active = {}; await keep("old", "a.html", ""); await keep("old", "b", "");
 				network = () => new Response("edited"); await install("a.html"); entries.length = 0; list()`, "old:b,a.html?outdated new:",
@@ -222,6 +239,10 @@ func TestServiceWorkerKeepsBuildsApart(t *testing.T) {
 				"but not if the network is down", `self.registration.active = {}; await keep("old", "a.html", "");
 				network = () => raise("down"); await install("a.html"); entries.length = 0; list()`, "old:a.html new:",
 			},
+			{
+				"nor if a login has expired", `self.registration.active = {}; await keep("old", "a.html", "");
+				network = () => new Response("", { status: 401 }); await install("a.html"); entries.length = 0; list()`, "old:a.html new:",
+			},
 			{"an outdated page comes from the network", `await keep("new", "a.html?outdated", "kept"); await ask("a.html", { mode: "navigate" })`, "fetch a.html | ok"},
 			{
 				"or from its build without one", `await keep("new", "a.html?outdated", "kept"); network = () => raise("down");
@@ -229,7 +250,7 @@ func TestServiceWorkerKeepsBuildsApart(t *testing.T) {
 			},
 			{
 				"tidying keeps that mark", `await keep("new", "a.html?outdated", ""); await send("message", { data: "tidy" }, "a.html"); list()`,
-				"fetch offline.js HEAD no-store | new:a.html?outdated pages:",
+				"fetch offline.js HEAD no-store manual | new:a.html?outdated pages:",
 			},
 			{"taking over", `await send("message", { data: "takeOver" })`, "skip"},
 			{"a page gets the files of its build", `await twoBuilds(); await ask("a?b", {}, "open"); list()`, "old a | old:a new:a pages:?open"},
