@@ -124,21 +124,22 @@ func TestSlowDamagedCacheIsRepaired(t *testing.T) {
 	whole := e2e.Evaluate[[]string](t, tab, cachedFiles)
 	files := slices.DeleteFunc(slices.Clone(s.harness.Report.Files), func(f site.File) bool {
 		loadsOnDemand := f.Source == "worker.wasm" || f.Source == "source.wasm"
-		return loadsOnDemand || strings.HasPrefix(f.Name, "words/") || strings.HasPrefix(f.Name, "first/")
+		isListCopy := strings.HasSuffix(f.Name, ".json") && f.Name == f.Source
+		return loadsOnDemand || isListCopy || strings.HasPrefix(f.Name, "words/") || strings.HasPrefix(f.Name, "first/")
 	})
-	require.Len(t, whole, len(files)-1, "all but the extras, the first screens and the service worker itself")
+	require.Len(t, whole, len(files)-1, "all but the extras, the copies of the lists, the first screens and the service worker itself")
 
 	tab.Navigate(t, s.url+"notes.html") // a page of the build that starts no program
-	style := s.file(t, "style.css").Name
+	style, lessons := s.file(t, "style.css").Name, s.file(t, "lessons/index.json").Name
 	e2e.Evaluate[any](t, tab, `(async () => {
 		const cache = await caches.open((await caches.keys()).find((name) => !name.endsWith(" pages")));
-		for (const name of ["index.html", "lessons/index.json"]) await cache.delete(name);
+		for (const name of ["index.html", "`+lessons+`"]) await cache.delete(name);
 		await cache.put("`+style+`", new Response("half"));
 	})()`)
 	const length = `fetch("%").then((file) => file.text()).then((text) => text.length)`
 	require.Equal(t, 4, e2e.Evaluate[int](t, tab, strings.ReplaceAll(length, "%", style)))
 	require.Greater(t, e2e.Evaluate[int](t, tab, strings.ReplaceAll(length, `"%"`, `"`+style+`", { cache: "reload" }`)), 4)
-	require.Greater(t, e2e.Evaluate[int](t, tab, strings.ReplaceAll(length, "%", "lessons/index.json")), 4)
+	require.Greater(t, e2e.Evaluate[int](t, tab, strings.ReplaceAll(length, "%", lessons)), 4)
 	e2e.Evaluate[any](t, tab, `navigator.serviceWorker.controller.postMessage("tidy")`)
 	waitForValue(t, tab, cachedFiles+".then((names) => names.length)", strconv.Itoa(len(whole)))
 	s.setResponder(down)

@@ -73,7 +73,8 @@ func TestSlowLanguageSwitchesOnAFirstVisitToTheCourse(t *testing.T) {
 	p := s.open(t, "#course")
 	asked := len(s.requests())
 	p.chooseChinese()
-	hasReloaded := func() bool { return slices.Contains(s.requests()[asked:], web.LessonsIndex) }
+	lessons := s.file(t, web.LessonsIndex).Name
+	hasReloaded := func() bool { return slices.Contains(s.requests()[asked:], lessons) }
 	require.Eventually(t, hasReloaded, 2*time.Minute, 20*time.Millisecond)
 	p.WaitReady(t)
 	require.Equal(t, "zh-Hans", evaluate[string](p, "document.documentElement.lang"))

@@ -58,6 +58,7 @@ func TestAtStartIsWhatThePageRefersTo(t *testing.T) {
 	index := string(filetest.Read(t, b.Dir, "index.html"))
 	want, _ := b.Report.Of("index.html")
 	later := []string{"worker.wasm", "worker/task.js", "offline.js", "source.wasm", "worker/source.js", "source.css", "page.png", "questions.html"}
+	later = append(later, lists...)
 	require.Regexp(t, `src="page\.\w+\.png"[^>]* loading="lazy"`, index)
 	for _, file := range b.Report.Files {
 		if strings.Contains(index, `"`+file.Name+`"`) && !slices.Contains(later, file.Source) {
@@ -134,6 +135,22 @@ func TestPagesReferToWhatIsThereByHash(t *testing.T) {
 		}
 	}
 	require.NotContains(t, string(b.Read(t, "style.css")), "url(", "the build doesn't fill in names in the style sheet")
+}
+
+// lists are the released addresses of the lists that the program loads.
+var lists = []string{"lessons/index.json", "lessons/questions.json", "challenges/index.json", "scripts/index.json"}
+
+func TestListsHaveAHashAndKeepTheirAddresses(t *testing.T) {
+	t.Parallel()
+	b := sitetest.Shared(t)
+	for _, list := range lists {
+		text := filetest.Read(t, b.Dir, list)
+		name := strings.TrimSuffix(list, "json") + filetest.SHA256(text)[:12] + ".json"
+		require.Equal(t, text, filetest.Read(t, b.Dir, name))
+		for _, page := range []string{"index.html", "embed.html"} {
+			require.Contains(t, string(filetest.Read(t, b.Dir, page)), `"`+name+`"`)
+		}
+	}
 }
 
 // embed.html equals index.html except for its title, its class and a script.

@@ -3,6 +3,7 @@ package site_test
 import (
 	"encoding/json"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,7 +14,7 @@ import (
 )
 
 // The service worker knows every other file, so that it can keep the whole site and nothing else. A page that it keeps starts at
-// once, and needs no first screens.
+// once, and needs no first screens. It stores each list only once.
 func TestOfflineListsTheWholeSite(t *testing.T) {
 	t.Parallel()
 	b := sitetest.Shared(t)
@@ -22,7 +23,7 @@ func TestOfflineListsTheWholeSite(t *testing.T) {
 	listed, want := map[string]string{}, map[string]string{}
 	require.NoError(t, json.Unmarshal(found[1], &listed))
 	for _, file := range b.Report.Files {
-		if file.Name != "offline.js" && !strings.HasPrefix(file.Name, "first/") {
+		if file.Name != "offline.js" && !strings.HasPrefix(file.Name, "first/") && !slices.Contains(lists, file.Name) {
 			want[file.Name] = file.SHA256[:12]
 		}
 	}

@@ -2,6 +2,7 @@ package site_test
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -37,8 +38,11 @@ func TestSingleFromAnArchive(t *testing.T) {
 	page := string(filetest.Read(t, dir, "page.html"))
 	require.True(t, strings.Contains(page, string(sitetest.Shared(t).Read(t, "licences.txt"))), "the licences are not there as plain text")
 	require.False(t, strings.Contains(page, `href="questions.html"`), "the link would lead nowhere")
-	for _, name := range append([]string{"offline.js", "embed.html", "player.js"}, dist.DocPageNames...) {
+	for _, name := range slices.Concat([]string{"offline.js", "embed.html", "player.js"}, lists, dist.DocPageNames) {
 		require.False(t, strings.Contains(page, `data-file="`+name+`"`), name)
+	}
+	for _, list := range lists {
+		require.True(t, strings.Contains(page, `data-file="`+sitetest.Shared(t).Name(t, list)+`"`), list)
 	}
 
 	filetest.Write(t, dir, "page.html", "mine")

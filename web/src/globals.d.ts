@@ -6,6 +6,9 @@ declare var glassraftHost: ReturnType<typeof import("./host.js").createHost>;
 /** The request for the Go program, if preload.js has sent it. That script and boot.js are separate bundles. */
 declare var glassraftPreload: Promise<Response> | undefined;
 
+/** The check whether a cached page is outdated, if preload.js has started it. */
+declare var glassraftPageCheck: Promise<void> | undefined;
+
 /** The hashes of the first screens, by link and language, as in "lesson.a-write.en" (tools/site/firstscreens.go). */
 declare const BUILD_FIRST_SCREENS: Record<string, string | undefined>;
 

@@ -9,6 +9,7 @@ import { drawPicture } from "./picture.js";
 import { readOn } from "./read-on.js";
 import { saveFile } from "./save-file.js";
 import { inlineBlob, isSingleFile } from "./single-file.js";
+import { fetchSiteFile } from "./site-files.js";
 import { showSource } from "./source-client.js";
 import { packCatalogue } from "./translate.js";
 import { hasTaskProgram, runTask } from "./worker-client.js";
@@ -61,6 +62,7 @@ const openLicences = () => {
 export const createHost = (started, fail) => ({
   applyPatch: applyProgramPatch,
   fail,
+  fetchSiteFile,
   forgetResults,
   gradeFiles,
   hasTaskProgram,

@@ -4,6 +4,7 @@
 import { config } from "./config.js";
 import { requestProgram } from "./download.js";
 import { hideHomePage, holdClicks } from "./opening.js";
+import { checkCachedPage } from "./update.js";
 
 const isReturningVisitor = () => {
   try {
@@ -18,6 +19,7 @@ const isReturningVisitor = () => {
 if (config.preload !== undefined && location.protocol !== "file:" && typeof WebAssembly === "object") {
   globalThis.glassraftPreload = requestProgram(config.preload);
   globalThis.glassraftPreload.catch(() => {}); // boot.js handles the failure.
+  globalThis.glassraftPageCheck = checkCachedPage(); // It starts here, because an update may have deleted boot.js.
 }
 
 if (top !== self || location.hash.length > 1 || isReturningVisitor()) {

@@ -24,11 +24,13 @@ const (
 	ServiceWorkerName = "offline.js"
 )
 
+// listNames are the names of the lists that the page's program loads. See [List].
+var listNames = []string{web.LessonsIndex, web.QuestionsIndex, web.ChallengesIndex, web.ScriptsIndex}
+
 // FixedNames lists all files without a hash in their names. Every site has them.
-var FixedNames = append([]string{
+var FixedNames = slices.Concat([]string{
 	IndexName, EmbedName, NotesName, ServiceWorkerName, LicencesName, PlayerName,
-	web.LessonsIndex, web.QuestionsIndex, web.ChallengesIndex, web.ScriptsIndex,
-}, DocPageNames...)
+}, listNames, DocPageNames)
 
 // These files get a hash in their names; the constants are the names without it.
 const (
@@ -55,6 +57,13 @@ func Hashed(source string, data []byte) Asset { return Asset{source, hashedName(
 
 // Fixed returns an asset with one of the [FixedNames].
 func Fixed(name string, data []byte) Asset { return Asset{name, name, data} }
+
+// List returns the two assets of a list. The page loads the one with a hash, so that a browser's cache can't combine the program
+// of one build with the list of another. The copy with the fixed name keeps a released address working.
+func List(name string, data []byte) []Asset { return []Asset{Hashed(name, data), Fixed(name, data)} }
+
+// IsListCopy reports whether a name is the fixed name of a [List], which the page never loads.
+func IsListCopy(name string) bool { return slices.Contains(listNames, name) }
 
 // hashedNamePattern matches the names that hashedName returns, with or without the suffix of a compressed variant.
 var hashedNamePattern = regexp.MustCompile(`\.[0-9a-f]{12}\.[a-z]+(\.br|\.gz)?$`)
