@@ -9,6 +9,7 @@ import (
 	"syscall/js"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/navigation"
 )
 
@@ -31,7 +32,7 @@ func (p *page) showLocation() {
 		return
 	}
 	method := "replaceState"
-	if p.location != nil && p.location.Page != at.Page {
+	if p.location != nil && !p.location.HasPageOf(at) {
 		method = "pushState"
 	}
 	address, _, _ := strings.Cut(p.window.Location().Href(), "#")
@@ -54,6 +55,11 @@ func (p *page) showLocation() {
 func (p *page) followHistory() {
 	entry, isKnown := readHistoryEntry()
 	fragment := readFragment()
+	// The address of a teacher's lesson names its start. Entering it again keeps the reader's place, like a reload.
+	isSameAddress := p.location != nil && p.location.Fragment == fragment
+	if !isKnown && isSameAddress && link.IsLesson(fragment) {
+		entry.Location, isKnown = *p.location, true
+	}
 	p.pendingPopStates++
 	p.whenIdle(func() {
 		p.pendingPopStates--

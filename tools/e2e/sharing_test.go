@@ -67,7 +67,7 @@ func TestSlowTeacherSharesALesson(t *testing.T) {
 	student.waitText("lesson-question", "S1 has the shortest timeout. What will it do?")
 	require.Equal(t, p.traceHash(), student.traceHash())
 	require.False(t, student.exists("banner"))
-	require.Empty(t, evaluate[string](student, "location.hash"))
+	require.Equal(t, evaluate[string](p, "clip"), p.URL+evaluate[string](student, "location.hash"))
 	student.nextStep()
 	student.waitText("lesson-step", "step 3 of 4")
 	student.reload()

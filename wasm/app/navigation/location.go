@@ -14,7 +14,7 @@ import (
 // Location is an entry in the browser's history.
 type Location struct {
 	Page     string `json:"page"`     // names a lesson, a challenge, the introduction or a view of the course page; "" is free play
-	Fragment string `json:"fragment"` // the URL's fragment; "" on the home page and at ownPage
+	Fragment string `json:"fragment"` // the URL's fragment; "" on the home page, and at ownPage without a link
 	Run      string `json:"run"`      // the ID of the run, which may not be saved
 }
 
@@ -40,12 +40,21 @@ func (m *Model) Location() Location {
 		at.Page, at.Fragment = course.Link(course.ParseLink(bookmark.Link).Name, ""), bookmark.Link
 	case attempt != nil && attempt.Name != "":
 		at.Page, at.Fragment = course.ChallengeLink(attempt.Name), course.ChallengeLink(attempt.Name)
-	case attempt != nil, bookmark.Link != "":
+	case attempt != nil, bookmark.Steps > 0:
 		at.Page = ownPage
+		if !m.window.IsFrame { // A frame keeps the link that it was given.
+			at.Fragment = bookmark.StudentLink
+		}
 	default:
 		at.Fragment = PlayLink
 	}
 	return at
+}
+
+// HasPageOf reports whether two locations belong in the same entry of the browser's history. Lessons and challenges
+// that are not in the course are told apart by their links.
+func (at Location) HasPageOf(other Location) bool {
+	return at.Page == other.Page && (at.Page != ownPage || at.Fragment == other.Fragment)
 }
 
 // IsLoading reports whether the page waits for a list or a saved run, or for the user to reload a link. The address then shows
