@@ -14,7 +14,7 @@ import (
 const playerFolder = "glassraft-player/"
 
 // playerArchive returns the file name and contents of the npm package that provides <glassraft-player>.
-func playerArchive(site fs.FS, version string, licences []archiveFile, built time.Time) (name string, text []byte, err error) {
+func playerArchive(site fs.FS, version string, licences []archiveFile, released time.Time) (name string, text []byte, err error) {
 	parts, err := player.Files(site, version)
 	if err != nil {
 		return "", nil, err
@@ -26,6 +26,6 @@ func playerArchive(site fs.FS, version string, licences []archiveFile, built tim
 	for _, part := range parts {
 		files = append(files, archiveFile{playerFolder + part.Name, 0o644, part.Text})
 	}
-	text, err = writeTar(files, built)
+	text, err = writeTar(files, released)
 	return fmt.Sprintf("glassraft-player-%s.tgz", version), text, err
 }

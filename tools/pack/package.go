@@ -36,7 +36,7 @@ func (c *compiler) pack(ctx context.Context, platforms []platform, dir string, o
 		return err
 	}
 	licences := []archiveFile{{"glassraft/LICENSE", 0o644, licence}, {"glassraft/THIRD_PARTY_LICENSES", 0o644, others}}
-	built, err := releaseTime(ctx, c.root)
+	released, err := releaseTime(ctx, c.root)
 	if err != nil {
 		return err
 	}
@@ -53,11 +53,11 @@ func (c *compiler) pack(ctx context.Context, platforms []platform, dir string, o
 		return os.WriteFile(filepath.Join(dir, name), text, 0o644)
 	}
 	for _, p := range platforms {
-		if err := write(c.archive(ctx, p, licences, built)); err != nil {
+		if err := write(c.archive(ctx, p, licences, released)); err != nil {
 			return err
 		}
 	}
-	if err := write(playerArchive(os.DirFS(c.siteDir), web.Version, licences, built)); err != nil {
+	if err := write(playerArchive(os.DirFS(c.siteDir), web.Version, licences, released)); err != nil {
 		return err
 	}
 	return errors.Join(
@@ -67,7 +67,7 @@ func (c *compiler) pack(ctx context.Context, platforms []platform, dir string, o
 }
 
 // archive compiles the program for a platform and returns the file name and contents of its archive.
-func (c *compiler) archive(ctx context.Context, p platform, licences []archiveFile, built time.Time) (name string, text []byte, err error) {
+func (c *compiler) archive(ctx context.Context, p platform, licences []archiveFile, released time.Time) (name string, text []byte, err error) {
 	path, err := c.build(ctx, p)
 	if err != nil {
 		return "", nil, err
@@ -79,10 +79,10 @@ func (c *compiler) archive(ctx context.Context, p platform, licences []archiveFi
 	name = fmt.Sprintf("glassraft-v%s-%s-%s", web.Version, p.os, p.arch)
 	files := append([]archiveFile{{"glassraft/" + p.executableName(), 0o755, program}}, licences...)
 	if p.os == "windows" {
-		text, err = writeZip(append(files, archiveFile{"glassraft/open.cmd", 0o755, []byte(windowsLauncher)}), built)
+		text, err = writeZip(append(files, archiveFile{"glassraft/open.cmd", 0o755, []byte(windowsLauncher)}), released)
 		return name + ".zip", text, err
 	}
-	text, err = writeTar(files, built)
+	text, err = writeTar(files, released)
 	return name + ".tar.gz", text, err
 }
 
@@ -107,7 +107,11 @@ func removeOldPackages(dir string) error {
 // compare dates to notice an update, so it must differ between releases, and yet be the same in every build of one.
 // A download of the source has no Git, but its files have the commit's date.
 func releaseTime(ctx context.Context, root string) (time.Time, error) {
-	if date, err := exec.CommandContext(ctx, "git", "-C", root, "log", "-1", "--format=%cI").Output(); err == nil {
+	if _, err := os.Stat(filepath.Join(root, ".git")); err == nil { // Git itself would also accept a repository around root.
+		date, err := exec.CommandContext(ctx, "git", "-C", root, "log", "-1", "--no-show-signature", "--format=%cI").Output()
+		if err != nil {
+			return time.Time{}, fmt.Errorf("reading the date of the commit: %w", err)
+		}
 		committed, err := time.Parse(time.RFC3339, strings.TrimSpace(string(date)))
 		return committed.UTC(), err
 	}
