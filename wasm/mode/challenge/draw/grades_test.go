@@ -283,5 +283,8 @@ func TestMatchesMadeByHandAreUnsavedUntilAFileHasThem(t *testing.T) {
 	pagetest.Send(t, m, app.Grading{})
 	require.True(t, m.Grades.HasUnsavedMatches(), "more files don't replace the table")
 	pagetest.Act(t, m, action.ClearGrades, "")
+	require.True(t, m.Grades.HasUnsavedMatches(), "the first click only warns")
+	require.Contains(t, scenetest.TextIn(scene.Draw(m), "card.error"), "aren’t saved")
+	pagetest.Act(t, m, action.ClearGrades, "")
 	require.False(t, m.Grades.HasUnsavedMatches())
 }

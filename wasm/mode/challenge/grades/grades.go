@@ -29,14 +29,14 @@ type Model struct {
 	// Picked is the key of a result that the teacher wants to give to other students, or "".
 	Picked string
 
-	answered   *table.Answer    // Table without the choices that the worker has yet to take
-	waiting    []func()         // they save the files that the teacher asked for while the worker was grading
-	downloaded []table.Assigned // the matches that were made by hand, as of the latest file that has them
-	dialogs    *dialog.Model
-	window     *browser.Window
-	challenges *game.Model
-	editor     *editor.Model
-	openFile   func(name string, content []byte) error
+	answered     *table.Answer    // Table without the choices that the worker has yet to take
+	waiting      []func()         // they save the files that the teacher asked for while the worker was grading
+	savedMatches []table.Assigned // the matches that were made by hand, as of the latest file that has them
+	dialogs      *dialog.Model
+	window       *browser.Window
+	challenges   *game.Model
+	editor       *editor.Model
+	openFile     func(name string, content []byte) error
 }
 
 // LinkField is the name of the text field for the link to the teacher's challenge.
@@ -62,11 +62,11 @@ func New(
 // IsOpen reports whether the dialog is open. All files that the user drops or chooses are then for grading.
 func (m *Model) IsOpen() bool { return m.dialogs.Shows(dialog.Grades) }
 
-// HasUnsavedMatches reports whether the teacher has matched results by hand since they last downloaded the gradebook.
+// HasUnsavedMatches reports whether there are matches made by hand that no downloaded file contains.
 // The browser stores no data about students, so leaving the page would lose those matches.
 func (m *Model) HasUnsavedMatches() bool {
 	isSame := func(a, b table.Assigned) bool { return a.Source == b.Source && slices.Equal(a.Students, b.Students) }
-	return m.hasTable() && len(m.Table.Settings.Assigned) > 0 && !slices.EqualFunc(m.Table.Settings.Assigned, m.downloaded, isSame)
+	return m.hasTable() && len(m.Table.Settings.Assigned) > 0 && !slices.EqualFunc(m.Table.Settings.Assigned, m.savedMatches, isSame)
 }
 
 // KeepsResults reports whether new files are added to the earlier ones. Otherwise they replace them.
@@ -76,7 +76,7 @@ func (m *Model) KeepsResults() bool { return m.IsOpen() || m.HasUnsavedMatches()
 func (m *Model) ShowProgress(fraction float64) {
 	if fraction == 0 && !m.IsOpen() {
 		if !m.KeepsResults() {
-			m.Table, m.answered, m.waiting, m.downloaded = nil, nil, nil, nil
+			m.Table, m.answered, m.waiting, m.savedMatches = nil, nil, nil, nil
 		}
 		m.open()
 	}
@@ -202,7 +202,7 @@ func (m *Model) saveGradebook() {
 
 // downloadWithMatches saves a file that reflects the matches made by hand.
 func (m *Model) downloadWithMatches(file browser.Download) {
-	m.downloaded = m.Table.Settings.Assigned
+	m.savedMatches = m.Table.Settings.Assigned
 	m.window.Send(file)
 }
 
@@ -249,8 +249,14 @@ func (m *Model) saveFilled() {
 	m.downloadWithMatches(browser.Download{Name: filled.Name, Type: "application/octet-stream", Bytes: filled.Content})
 }
 
+const unsavedMatchesWarning say.Text = "Your matches aren’t saved. Save the gradebook first, or press “Start over” again to discard them."
+
 func (m *Model) clear() {
-	m.Table, m.answered, m.waiting, m.downloaded = nil, nil, nil, nil
+	if m.HasUnsavedMatches() && m.Error != unsavedMatchesWarning {
+		m.Error = unsavedMatchesWarning
+		return
+	}
+	m.Table, m.answered, m.waiting, m.savedMatches = nil, nil, nil, nil
 	m.Busy, m.Error, m.Picked = false, "", ""
 	m.findOwn()
 	m.window.Send(browser.ForgetResults{})
