@@ -3,33 +3,41 @@ package lesson
 import "glassraft/wasm/mode/course"
 
 // RecordProgress records how far the reader is in a lesson of the course. A look at a linked step doesn't count.
-// storedPlace reads the place that the storage holds, which all tabs share.
-func (m *Model) RecordProgress(storedPlace func(lesson string) course.Progress) {
+// readStored returns the progress that the browser's storage holds, which all tabs share.
+func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	p, mode := m.Player(), m.Mode()
 	if p.Lesson == "" {
 		return
 	}
 	step, last := max(p.Step(), 1), mode.lastStep
 	mode.lastStep = step
-	if last == 0 {
-		mode.ownPlace = storedPlace(p.Lesson).Step
+	isResumed := step > 1 && m.IsAtLinkedStep() // A reload or a link has opened this step, so the reader isn't starting again.
+	if last == 0 && !isResumed {
+		mode.lastStoredStep = readStored(p.Lesson).Step
 	}
-	m.skipRevealedQuestions(last != 0 && last != step && !m.IsAtLinkedStep())
+	hasMoved := last != 0 && last != step && !m.IsAtLinkedStep()
+	m.skipRevealedQuestions(hasMoved)
 	if p.LeftScript() || m.IsAtLinkedStep() {
 		return
 	}
 	mode.linkedStep, m.course.Latest = 0, p.Lesson
 	if step != last {
-		stored := storedPlace(p.Lesson)
-		isOtherTabAhead := stored.Step != mode.ownPlace && stored.Step > step && stored.Steps == p.Steps()
-		if step > last && isOtherTabAhead { // A step forward never lowers the place.
-			step = stored.Step
-		} else {
-			mode.ownPlace = step
-		}
-		m.course.RecordProgress(p.Lesson, course.Progress{Step: step, Steps: p.Steps()})
+		m.recordStep(step, step > last, readStored(p.Lesson))
 	}
 	if p.Cursor() == p.Len() {
 		m.course.RecordRead(p.Lesson)
 	}
+}
+
+// recordStep records the step that the reader has gone to. After a step forward, it keeps a later step that another tab
+// has stored since this tab last wrote one.
+func (m *Model) recordStep(step int, isForward bool, stored course.Progress) {
+	p, mode := m.Player(), m.Mode()
+	isOtherTabAhead := stored.Step != mode.lastStoredStep && stored.Step > step && stored.Steps == p.Steps()
+	if isForward && isOtherTabAhead {
+		step = stored.Step
+	} else {
+		mode.lastStoredStep = step
+	}
+	m.course.RecordProgress(p.Lesson, course.Progress{Step: step, Steps: p.Steps()})
 }

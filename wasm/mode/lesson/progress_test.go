@@ -24,8 +24,11 @@ func TestAnOldTabLowersTheStoredPlaceOnlyByGoingBack(t *testing.T) {
 		old.Act(action.ToggleTheme)
 		require.Equal(t, 8, place(), "after step %s", step)
 	}
+	old = old.Again()
+	old.Act(action.LessonGoTo, "4")
+	require.Equal(t, 8, place(), "after a reload")
 	old.Act(action.LessonBack)
-	require.Equal(t, 2, place())
+	require.Equal(t, 3, place())
 	old.Act(action.LessonGoTo, "9")
 	require.Equal(t, 9, place())
 

@@ -26,8 +26,9 @@ func (m *Model) recordVerdict(step int, v course.Verdict) {
 // skipRevealedQuestions counts an unanswered question as skipped as soon as the page gives its answer away, either by
 // playing the outcome or by showing the next step. A question that the reader has only jumped over stays open.
 //
-// Only a step that the reader has just gone to counts, as hasMoved says. The step that a link, a reload or the browser's
-// history opens may belong to an earlier attempt, and so may the step at which this tab rests while another tab retakes the quiz.
+// hasMoved is true if the reader has just gone to the current step. Only such a step counts. The step that a link, a
+// reload or the browser's history opens may belong to an earlier attempt, and so may the step at which this tab rests
+// while another tab retakes the quiz.
 func (m *Model) skipRevealedQuestions(hasMoved bool) {
 	if !m.IsQuiz() {
 		return
