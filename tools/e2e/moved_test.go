@@ -94,6 +94,7 @@ func requireNoticed(t *testing.T, status int) {
 	p.Navigate(t, "about:blank")
 	p.Navigate(t, address)
 	p.WaitReady(t)
+	require.False(t, runTask(t, p.Tab, "checkHost"))
 	require.False(t, p.exists("offline"))
 	require.Equal(t, was, p.position())
 }
@@ -169,5 +170,19 @@ func TestSlowRefusedWorkerAloneIsNoMove(t *testing.T) {
 	})
 	require.False(t, runTask(t, tab, "checkHost"))
 	tab.Reload(t)
+	require.Equal(t, hostsAnswer, e2e.Evaluate[string](t, tab, "document.title"))
+}
+
+func TestSlowAFramesWarningLeavesTheAppItsOwn(t *testing.T) {
+	t.Parallel()
+	s := newChangingHost(t)
+	tab := s.openNotesCached(t)
+	title := e2e.Evaluate[string](t, tab, "document.title")
+	s.setResponder(turningAway(t, http.StatusForbidden))
+	tab.Navigate(t, s.url+"embed.html")
+	require.True(t, runTask(t, tab, "checkHost"))
+	tab.Navigate(t, s.url+"notes.html")
+	require.Equal(t, title, e2e.Evaluate[string](t, tab, "document.title"), "it still comes from the copy")
+	tab.Navigate(t, s.url+"embed.html")
 	require.Equal(t, hostsAnswer, e2e.Evaluate[string](t, tab, "document.title"))
 }

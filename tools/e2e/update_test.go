@@ -231,7 +231,7 @@ func TestUpdateReloadsOnlyForAnotherBuild(t *testing.T) {
 		{"an error", `await check(() => new Response(pageOf(2, 2), { status: 503 }))`, "page no-cache | start"},
 		{"no network", `await check(() => raise("down"))`, "page no-cache | start"},
 		{
-			"a host that is too slow", `await check((signal) => (signal.throwIfAborted(), new Response(pageOf(2, 2))), undefined, AbortSignal.abort())`,
+			"a host that is too slow", `await check((signal) => (signal?.throwIfAborted(), new Response(pageOf(2, 2))), undefined, AbortSignal.abort())`,
 			"page no-cache | start",
 		},
 		{"a page from the host", `await check(() => new Response(pageOf(2, 2)), { type: "navigate", transferSize: 300 })`, "start"},

@@ -1,5 +1,6 @@
-// site-files.js fetches the lists of the course, and the scripts that they name, for the Go program. The program knows a list by its
-// name without the hash. The page has the full name, so the program always gets the lists of its own build.
+// site-files.js fetches the lists of lessons, questions, challenges and scripts, and the script files, for the Go program. The
+// program knows a list by its name without the hash. The page has the full name, so the program always gets the lists
+// of its own build.
 
 import { config } from "./config.js";
 import { confirmReload, showNotice } from "./offline-client.js";
