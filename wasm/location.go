@@ -32,7 +32,7 @@ func (p *page) showLocation() {
 		return
 	}
 	method := "replaceState"
-	if p.location != nil && !p.location.HasPageOf(at) {
+	if p.location != nil && !p.location.IsSamePage(at) {
 		method = "pushState"
 	}
 	address, _, _ := strings.Cut(p.window.Location().Href(), "#")

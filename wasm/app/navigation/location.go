@@ -51,9 +51,9 @@ func (m *Model) Location() Location {
 	return at
 }
 
-// HasPageOf reports whether two locations belong in the same entry of the browser's history. Lessons and challenges
+// IsSamePage reports whether two locations belong in the same entry of the browser's history. Lessons and challenges
 // that are not in the course are told apart by their links.
-func (at Location) HasPageOf(other Location) bool {
+func (at Location) IsSamePage(other Location) bool {
 	return at.Page == other.Page && (at.Page != ownPage || at.Fragment == other.Fragment)
 }
 
