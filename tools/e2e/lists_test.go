@@ -30,6 +30,7 @@ func withList(t *testing.T, list string, isServed func() bool) *page {
 			http.Error(w, "busy", http.StatusServiceUnavailable)
 			return
 		}
+		r.URL.Path = "/" + list // Under its hashed name, the list would be cached, and a reload wouldn't ask for it again.
 		harness.Handler.ServeHTTP(w, r)
 	}}), t}
 	reducedMotion(p)
