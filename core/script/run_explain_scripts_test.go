@@ -49,7 +49,7 @@ func TestPuzzlingRunsAreExplained(t *testing.T) {
 			for _, sentence := range sentences {
 				require.Contains(t, said, sentence)
 			}
-			require.NotContains(t, said, "it puts the configuration from the node’s start")
+			require.NotContains(t, said, "it puts the node’s initial configuration")
 		})
 	}
 }

@@ -28,7 +28,7 @@ func TestSentencesOfFreshSnapshots(t *testing.T) {
 func TestSentencesOfSnapshotsWithAnOldConfiguration(t *testing.T) {
 	t.Parallel()
 	const old, bug = "break=snapshot-of-old-membership", " S1’s driver has a deliberate bug: it "
-	const puts = bug + "puts the configuration from the node’s start into the snapshot, instead of the current one."
+	const puts = bug + "puts the node’s initial configuration into the snapshot, instead of the current one."
 	const told = "S1 is told to send S2 a snapshot up to index 2. It does, although its raft didn’t ask for one."
 	change := []string{"add-nodes 1", "propose-conf-change 1 l4", "settle"}
 	after := func(lines ...string) []string { return slices.Concat(change, lines, []string{"send-snapshot 1 2"}) }

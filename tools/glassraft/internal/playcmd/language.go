@@ -29,20 +29,19 @@ func printLanguage(w io.Writer, topics []string) error {
 	return err
 }
 
-// referenceParagraph is a paragraph of script.Reference. It can be looked up by its first word (name) or by the first word of
-// its section's heading (section).
+// referenceParagraph is a paragraph of script.Reference. It can be looked up by its first word (name) or by any word of
+// its section's title (section).
 type referenceParagraph struct{ text, name, section string }
 
 func splitReference(reference string) []referenceParagraph {
 	var list []referenceParagraph
-	var section string
+	section := "config"
 	for text := range strings.SplitSeq(strings.TrimSuffix(reference, "\n"), "\n\n") {
 		name := topicName(strings.TrimSpace(text))
 		if list == nil {
 			name = "config" // The first paragraph lists the options of the config line.
-		}
-		if !strings.HasPrefix(text, " ") {
-			section = name
+		} else if !strings.HasPrefix(text, " ") {
+			section, _, _ = strings.Cut(strings.ToLower(text), "\n")
 		}
 		list = append(list, referenceParagraph{text, name, section})
 	}
@@ -61,7 +60,7 @@ func lookUpTopic(reference []referenceParagraph, topic string) ([]string, error)
 	name := strings.TrimPrefix(strings.ToLower(topic), "node.")
 	var about, mentions, names []string
 	for _, p := range reference {
-		if p.name == name || p.section == name {
+		if p.name == name || slices.Contains(strings.Fields(p.section), name) {
 			about = append(about, p.text)
 		}
 		if slices.Contains(strings.FieldsFunc(p.text, separates), topic) {

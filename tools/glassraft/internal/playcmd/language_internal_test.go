@@ -26,6 +26,11 @@ func TestPlayPrintsTopicsOfTheLanguage(t *testing.T) {
 	conditions := printed(t, "play", "-language", "Conditions")
 	require.Contains(t, conditions, "\n  NODE.term: ")
 	require.NotContains(t, conditions, "crash NODE")
+	options := printed(t, "play", "-language", "options")
+	for _, title := range []string{"Cluster options", "Link options", "Node options", "Client options"} {
+		require.Contains(t, options, title)
+	}
+	require.Contains(t, printed(t, "play", "-language", "many"), "  stabilize [NODE")
 	require.Contains(t, printed(t, "play", "-language", "config"), "prevote")
 	require.Contains(t, printed(t, "play", "-language", "NODE.term"), "  NODE.term: ")
 	require.Contains(t, printed(t, "play", "-language", "until"), "  run for TIME")
