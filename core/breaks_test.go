@@ -49,7 +49,7 @@ func TestBreaksAsText(t *testing.T) {
 		_, err := core.ParseBreaks(text)
 		require.ErrorIs(t, err, core.ErrMalformed, text)
 		o := core.Defaults().Options
-		require.ErrorContains(t, o.SetOption("break", text), "bad configuration: break="+text+" (legal: none, or with commas between them vote-not-persisted, ack")
+		require.ErrorContains(t, o.SetOption("break", text), "bad configuration: break cannot be \""+text+"\"; expected none, or with commas between them vote-not-persisted, ack")
 		require.Equal(t, core.Defaults().Options, o)
 	}
 }

@@ -132,7 +132,7 @@ func TestMachineByName(t *testing.T) {
 	require.Equal(t, core.MachineAppender, config.Machine)
 	require.NoError(t, config.SetOption("machine", "kv"))
 	require.Equal(t, core.MachineKV, config.Machine)
-	require.EqualError(t, config.SetOption("machine", "abacus"), "bad configuration: machine=abacus (legal: kv, appender)")
+	require.EqualError(t, config.SetOption("machine", "abacus"), `bad configuration: machine cannot be "abacus"; expected kv or appender`)
 	config.Machine = 2
 	require.EqualError(t, config.Validate(), "bad configuration: machine 2 (legal: 0 to 1)")
 }

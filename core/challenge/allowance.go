@@ -60,7 +60,7 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 		for _, word := range strings.Split(strings.TrimSuffix(list, ")"), ",") {
 			id, ok := parseNode(word)
 			if !ok || id == 0 {
-				return a, fmt.Errorf("nodes %q (legal: any, leader, or a list like (1,2) without spaces)", first)
+				return a, fmt.Errorf("%q is not a list of nodes; write any, leader, or a list without spaces, such as (1,2)", first)
 			}
 			a.nodes = append(a.nodes, id)
 		}
@@ -71,7 +71,7 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 	}
 	action, err := script.ParseCommand(a.command(1, 1))
 	if err != nil {
-		return a, explainPatternError(verb, err)
+		return a, err
 	}
 	a.example = action
 	switch action := action.(type) {
@@ -82,24 +82,7 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 	case script.TickTimeout, script.Stabilize, script.RunFor:
 		return a, nil
 	}
-	return a, fmt.Errorf("%q is not a move (legal: a single event other than hold, release and mend; stabilize, tick-heartbeat, tick-election or run for)", allow.Pattern)
-}
-
-// usualMoves are the verbs that most challenges allow.
-const usualMoves = "campaign, deliver, drop, duplicate, crash, restart, propose, cut, heal, tick-heartbeat, stabilize"
-
-// explainPatternError replaces the parser's error about an unknown verb, which lists all verbs although few of them are moves.
-// Its suggestion for a misspelled verb stays.
-func explainPatternError(verb string, err error) error {
-	_, known := script.Complete("") // all words that can begin a line
-	_, isClose := script.Nearest(verb, known)
-	switch {
-	case strings.EqualFold(strings.ReplaceAll(verb, "-", ""), "timeout") || verb == "time":
-		return fmt.Errorf("unknown move %q (did you mean campaign? It makes a node time out)", verb)
-	case isClose:
-		return err
-	}
-	return fmt.Errorf("unknown move %q (the usual ones: %s)", english.Clip(verb, 40), usualMoves)
+	return a, fmt.Errorf("%q can't be a move; choose a command such as campaign, deliver, drop, crash, restart, propose, stabilize or run for", allow.Pattern)
 }
 
 func (a *allowance) parseMessages(words []string) error {
@@ -114,7 +97,7 @@ func (a *allowance) parseMessages(words []string) error {
 		case isType:
 			a.types = append(a.types, raftpb.MessageType(number))
 		case word != "any":
-			return fmt.Errorf("messages %q (legal: any, a type like MsgVote, or a link like 1>2 or any>3)", word)
+			return fmt.Errorf("expected any, a message type such as MsgVote, or a link such as 1>2 or any>3, but found %q", word)
 		}
 	}
 	return nil
@@ -179,7 +162,7 @@ func (c *Challenge) checkRequest(action script.Action) error {
 	request := english.Clip(propose.Request, 60)
 	if key, value, assigns := strings.Cut(request, "="); assigns && len(strings.Fields(key)) == 1 {
 		meant := view.SetRequest(strings.TrimSpace(key), strings.TrimSpace(value))
-		return fmt.Errorf("%q sets nothing (did you mean %s?)", request, meant)
+		return fmt.Errorf("the state machine rejects %q; write it as: %s", request, meant)
 	}
-	return fmt.Errorf("request %q: %w", request, err)
+	return fmt.Errorf("the state machine rejects %q (%w); write a request such as: set x 5", request, err)
 }

@@ -11,9 +11,10 @@ import (
 func TestAnUnknownMoveGetsAShortError(t *testing.T) {
 	t.Parallel()
 	for pattern, want := range map[string]string{
-		"timeout any":    `unknown move "timeout" (did you mean campaign?`,
-		"time-out (2,3)": `unknown move "time-out" (did you mean campaign?`,
-		"explode any":    `unknown move "explode" (the usual ones: campaign, deliver, `,
+		"timeout any":    "campaign",
+		"time-out (2,3)": "campaign",
+		"explode any":    `"explode"`,
+		"write any x=1":  "propose",
 		"carsh any":      "(did you mean crash?)",
 		"crash":          "node is missing",
 	} {

@@ -23,7 +23,7 @@ const (
 )
 
 // ErrNoChallenge is returned for a script without the command challenge.
-var ErrNoChallenge = errors.New("the script is not a challenge: it has no line that begins with challenge")
+var ErrNoChallenge = errors.New("the script is not a challenge, because it has no line that begins with the word challenge")
 
 // Challenge is a task for a player: a start, goals, and the moves that are allowed. It must not be modified.
 type Challenge struct {
@@ -84,7 +84,7 @@ func build(f *script.File, watch func(*history.History) error) (*Challenge, erro
 		verb := strings.Fields(command.Action.String())[0]
 		err := c.add(command.Action)
 		if given[verb] && slices.Contains(singleVerbs, verb) {
-			err = errors.New("given twice")
+			err = errors.New("a challenge can have only one such line; remove one of them")
 		}
 		if err != nil {
 			return nil, script.LineError{Line: command.Line, Err: fmt.Errorf("%s: %w", verb, err)}
@@ -99,9 +99,9 @@ func build(f *script.File, watch func(*history.History) error) (*Challenge, erro
 	}
 	switch {
 	case !slices.ContainsFunc(c.Goals, func(goal script.Reach) bool { return !goal.Keep }):
-		return nil, errors.New("the challenge has no goal (legal: one or more lines like reach S1 wins | leader = S1)")
+		return nil, errors.New("the challenge has no reach line; write each goal like this: reach S1 wins | leader = S1")
 	case len(c.Allowed) == 0:
-		return nil, errors.New("the challenge allows no move (legal: one or more lines like allow deliver any)")
+		return nil, errors.New("the challenge allows no moves; add a line for each kind of move, such as: allow deliver any")
 	case c.Reasons == nil:
 		c.Reasons = usualReasons
 	}
@@ -147,19 +147,19 @@ func (c *Challenge) add(action script.Action) error {
 	case script.Reach:
 		c.Goals = append(c.Goals, a)
 		if len(c.Goals) > goalsMax {
-			return fmt.Errorf("%d goals (legal: up to %d)", len(c.Goals), goalsMax)
+			return fmt.Errorf("a challenge can have at most %d goals; remove some", goalsMax)
 		}
 	case script.Budget:
 		c.Budget = a.Moves
 		if a.Moves < 1 || a.Moves > movesMax {
-			return fmt.Errorf("%d moves (legal: 1 to %d)", a.Moves, movesMax)
+			return fmt.Errorf("%d is out of range; write a number of moves from 1 to %d", a.Moves, movesMax)
 		}
 	case script.Allow:
 		allowed, err := parseAllowance(a)
 		c.Allowed = append(c.Allowed, a)
 		c.allowances = append(c.allowances, allowed)
 		if len(c.allowances) > allowancesMax {
-			return fmt.Errorf("%d such lines (legal: up to %d)", len(c.allowances), allowancesMax)
+			return fmt.Errorf("a challenge can have at most %d such lines; remove some", allowancesMax)
 		}
 		return cmp.Or(err, c.checkRequest(allowed.example))
 	case script.Do, script.OfLeader:
@@ -174,7 +174,7 @@ func (c *Challenge) add(action script.Action) error {
 			c.Result = &a
 		}
 	case script.Say, script.Ask:
-		return errors.New("only a lesson has texts and questions (legal in a challenge: hint and teaches)")
+		return errors.New("only a lesson can have narration and questions; write the text in a hint or teaches line instead")
 	}
 	return nil
 }
@@ -188,17 +188,17 @@ func (c *Challenge) findStart(watch func(*history.History) error) error {
 	r.Mute()
 	r.Watch(func(int) error {
 		if h := r.History(); h.Len() > eventsMax/2 || h.Work() > workMax {
-			return fmt.Errorf("%w: the start of the challenge takes too long", core.ErrLimit)
+			return fmt.Errorf("%w: the challenge's setup takes too long; make it shorter", core.ErrLimit)
 		}
 		return watch(r.History())
 	})
 	for o, more := r.Step(); more; o, more = r.Step() {
 		if o.Differs {
-			return script.LineError{Line: o.Command.Line, Err: o.Err}
+			return script.LineError{Line: o.Command.Line, Err: fmt.Errorf("%w; correct this line or the setup above it", o.Err)}
 		}
 	}
 	if r.Stopped() == nil && len(r.History().Cluster().Nodes()) == 0 {
-		return errors.New("the challenge has no nodes (legal: a line like add-nodes 3 voters=(1,2,3))")
+		return errors.New("the challenge has no nodes; begin its setup with a line such as: add-nodes 3 voters=(1,2,3)")
 	}
 	c.start = r.History().Events()
 	return r.Stopped()

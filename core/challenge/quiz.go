@@ -37,13 +37,13 @@ func (c *Challenge) finishQuiz() error {
 			script.See, script.Hint, script.Teaches, script.Moves:
 		default:
 			verb := strings.Fields(command.Action.String())[0]
-			return script.LineError{Line: command.Line, Err: fmt.Errorf("%s: be-a-node brings its own runs, goal and moves", verb)}
+			return script.LineError{Line: command.Line, Err: fmt.Errorf("%s: a be-a-node quiz provides its own setup, goal and moves; remove this line", verb)}
 		}
 	}
 	plain := core.BaseConfig()
 	plain.Seed = c.Config().Seed
 	if c.Config() != plain {
-		return errors.New("config: be-a-node brings its own runs (legal: only a seed)")
+		return errors.New("a be-a-node quiz sets up its own clusters; remove every option except seed from the config line")
 	}
 	c.Title, c.Budget = cmp.Or(c.Title, c.Task), c.Quiz.Rounds+1
 	return nil

@@ -79,12 +79,12 @@ func TestBadQuizzes(t *testing.T) {
 		"be-a-node":                              "topic is missing",
 		"be-a-node reads":                        "votes",
 		"be-a-node votes votes":                  "given twice",
-		"be-a-node votes\nbe-a-node appends":     "given twice",
-		"be-a-node votes rounds=21":              "legal: 1 to 20",
-		"be-a-node votes rounds=4 right=5":       "legal: 1 to 4",
-		"be-a-node votes\nbudget 3":              "budget: be-a-node brings its own",
-		"add-nodes 1\nbe-a-node votes":           "add-nodes: be-a-node brings its own",
-		"config seed=1 loss=5%\nbe-a-node votes": "only a seed",
+		"be-a-node votes\nbe-a-node appends":     "only one such line",
+		"be-a-node votes rounds=21":              "from 1 to 20",
+		"be-a-node votes rounds=4 right=5":       "from 1 to 4",
+		"be-a-node votes\nbudget 3":              "budget: a be-a-node quiz provides its own",
+		"add-nodes 1\nbe-a-node votes":           "add-nodes: a be-a-node quiz provides its own",
+		"config seed=1 loss=5%\nbe-a-node votes": "every option except seed",
 	} {
 		_, err := challenge.Parse("glassraft 1\n" + lines + "\nchallenge Be a node.\n")
 		require.ErrorContains(t, err, want, lines)

@@ -35,8 +35,7 @@ func Complete(line string) (from int, words []string) {
 	return from, filterByPrefix(typed, append(withEqualsSign(verbs[i].named), verbs[i].words...))
 }
 
-// Nearest returns the legal name closest to a misspelled one, or false if none is close. It ignores
-// case.
+// Nearest returns the legal name that a misspelled or unfinished one stands for, or false if there is none. It ignores case.
 func Nearest(name string, legal []string) (string, bool) { return syntax.Nearest(name, legal) }
 
 // withEqualsSign appends an equals sign to each name.

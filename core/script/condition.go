@@ -55,8 +55,7 @@ type Condition condition.Condition
 
 func (c Condition) internal() condition.Condition { return condition.Condition(c) }
 
-// ParseCondition parses a condition. Its errors name the column (in characters,
-// from 1), the offending word and what is legal there.
+// ParseCondition parses a condition. Its errors name the offending word, and say what to write instead.
 func ParseCondition(text string) (Condition, error) {
 	c, err := condition.Parse(text)
 	return Condition(c), err

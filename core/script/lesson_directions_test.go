@@ -89,26 +89,26 @@ func TestAnyEventOfAMoveSurvivesFormatting(t *testing.T) {
 
 func TestIllegalMoves(t *testing.T) {
 	t.Parallel()
-	const oneNode = "you: a move delivers to one node, and drops nothing"
+	const oneNode = "you: the reader can only deliver to one node, and cannot drop messages"
 	for lines, want := range map[string]string{
-		"you crash 1":                          "script:2: you: only a lesson has moves, after its first text or question",
-		"say A.\nyou":                          "script:3: you: command is missing (legal: campaign, crash,",
-		"say A.\nyou stabilize":                `script:3: you: stabilize can't be a move (legal: campaign, crash,`,
-		"say A.\nyou you heal":                 `script:3: you: you can't be a move`,
+		"you crash 1":                          "script:2: you: the reader can only make a move in a lesson, after its first say or ask",
+		"say A.\nyou":                          "script:3: you: the command is missing; expected campaign, crash,",
+		"say A.\nyou stabilize":                `script:3: you: the reader cannot carry out stabilize; remove the word "you", or use campaign, crash,`,
+		"say A.\nyou you heal":                 `script:3: you: the reader cannot carry out you`,
 		"say A.\nyou crsh 1":                   "did you mean",
-		"say A.\nyou crash":                    "script:3: crash: node is missing",
-		"say A.\nYou crash 1":                  `script:3: "You" must be in small letters: you`,
-		"say A.\nYou will see.":                "begin this line with a space",
+		"say A.\nyou crash":                    "script:3: crash: the node is missing",
+		"say A.\nYou crash 1":                  `script:3: commands are lower case; replace "You" with you`,
+		"say A.\nYou will see.":                "indent it",
 		"say A.\nyou deliver-msgs 1 2":         oneNode,
 		"say A.\nyou deliver-msgs drop=(2)":    oneNode,
 		"say A.\nyou deliver-msgs leader 2":    oneNode,
-		"say A.\nyou heal\nyou heal\nyou heal": "script:5: you: 3 moves in one step (legal: up to 2)",
+		"say A.\nyou heal\nyou heal\nyou heal": "script:5: you: a step can have at most 2 moves",
 	} {
 		_, err := script.Parse("glassraft 1\n" + lines + "\n")
 		require.ErrorContains(t, err, want, lines)
 	}
 	_, err := script.ParseCommand("you crash 1")
-	require.ErrorContains(t, err, "you: only a lesson has moves")
+	require.ErrorContains(t, err, "you: the reader can only make a move in a lesson")
 }
 
 func TestCards(t *testing.T) {
@@ -151,22 +151,22 @@ func TestShowAndHide(t *testing.T) {
 func TestIllegalDirections(t *testing.T) {
 	t.Parallel()
 	for lines, want := range map[string]string{
-		"card 1":                 "script:2: card: must be directly below a text or a question",
-		"say A.\nheal\ncard 1":   "script:4: card: must be directly below a text or a question",
-		"say A.\ncard 1\ncard 2": "script:4: card: given twice for one text",
-		"say A.\ncard":           "card: node is missing",
-		"say A.\ncard 0":         "card: a card names its node",
-		"say A.\ncard leader":    "card: a card names its node",
-		"say A.\ncard 1 poll":    `card: kind "poll" (legal: term, vote,`,
+		"card 1":                 "script:2: card: move this directly below a say or an ask",
+		"say A.\nheal\ncard 1":   "script:4: card: move this directly below a say or an ask",
+		"say A.\ncard 1\ncard 2": "script:4: card: a step can only have one",
+		"say A.\ncard":           "card: the node is missing",
+		"say A.\ncard 0":         "card: expected a specific node",
+		"say A.\ncard leader":    "card: expected a specific node",
+		"say A.\ncard 1 poll":    `card: unknown value "poll"; expected term, vote,`,
 		"say A.\ncard none vote": `card: unexpected "vote"`,
 
-		"say A.\nheal\nshow votes":        "script:4: show: must be directly below a text or a question",
-		"say A.\nshow votes\nshow copies": "script:4: show: given twice for one text",
-		"say A.\nshow":                    "show: subject is missing",
-		"say A.\nshow none votes":         `show: subject "none" (legal: votes, copies, progress`,
-		"say A.\nhide logs":               "script:3: hide: applies to the whole lesson",
-		"hide logs\nhide requests":        "script:3: hide: given twice",
-		"hide nodes":                      `hide: part "nodes" (legal: logs,`,
+		"say A.\nheal\nshow votes":        "script:4: show: move this directly below a say or an ask",
+		"say A.\nshow votes\nshow copies": "script:4: show: a step can only have one",
+		"say A.\nshow":                    "show: the subject is missing",
+		"say A.\nshow none votes":         `show: unknown value "none"; expected votes, copies, progress`,
+		"say A.\nhide logs":               "script:3: hide: this applies to the whole lesson",
+		"hide logs\nhide requests":        "script:3: hide: a lesson can only have one such line",
+		"hide nodes":                      `hide: unknown value "nodes"; expected logs,`,
 	} {
 		_, err := script.Parse("glassraft 1\n" + lines + "\n")
 		require.ErrorContains(t, err, want, lines)

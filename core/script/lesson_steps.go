@@ -12,7 +12,7 @@ import (
 
 const stepNameMax = 40
 
-var errStepName = errors.New("a name has up to 40 letters, digits and hyphens")
+var errStepName = errors.New("the name can only have letters, digits and hyphens, and at most 40 of them")
 
 // IsStepName reports whether a word is a valid step name.
 func IsStepName(word string) bool {

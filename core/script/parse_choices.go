@@ -36,7 +36,7 @@ func isAnswerMark(word string) bool { return word == "-" || word == "+" }
 func parseAsk(a *args) Action {
 	ask := Ask{Question: a.oneLine("question")}
 	if strings.Contains(ask.Question, answerSeparator) {
-		a.fail("question", fmt.Errorf("question with a condition, which stands behind an answer: %q", syntax.Clip(ask.Question)))
+		a.fail("question", fmt.Errorf("a question cannot have a condition; move the %q and the condition to the end of an answer", strings.TrimSpace(answerSeparator)))
 	}
 	lines := a.continuationLines()
 	if len(lines) > 0 {
@@ -56,9 +56,9 @@ func parseAsk(a *args) Action {
 	}
 	switch {
 	case len(ask.Choices) < 2:
-		a.fail("answer", errors.New("fewer than two answers; begin each answer and each why with a space, and leave no empty line between them"))
+		a.fail("answer", errors.New("expected at least two answers; begin each with + (right) or - (wrong), indent every line below the question, and leave no empty lines"))
 	case right == 0:
-		a.fail("answer", errors.New("no answer is right; begin the right one with + instead of -"))
+		a.fail("answer", errors.New("no answer is marked as right; begin the right one with + instead of -"))
 	}
 	return ask
 }
@@ -78,20 +78,20 @@ func parseChoices(a *args, lines []string) []Choice {
 			choices[last].Why = text
 			continue
 		case !isAnswer:
-			a.fail("answer", fmt.Errorf("%q is no answer; begin it with -, + or why, and keep the question on one line", syntax.Clip(line)))
+			a.fail("answer", fmt.Errorf("unexpected line %q; begin it with -, + or why and a space, or move it to the end of the line above", syntax.Clip(line)))
 		case text == "":
-			a.fail("answer", fmt.Errorf("answer without words"))
+			a.fail("answer", fmt.Errorf("a line has only a %s; write the answer after it", mark))
 		}
 		choice := Choice{Text: text, Right: mark == "+"}
 		if words, condition, is := strings.Cut(text, answerSeparator); is {
 			var err error
 			if choice.So, err = ParseCondition(condition); err != nil {
-				a.fail("answer", fmt.Errorf("the condition of %q: %w", syntax.Clip(strings.TrimSpace(words)), err))
+				a.fail("answer", fmt.Errorf("in the condition of %q: %w", syntax.Clip(strings.TrimSpace(words)), err))
 			}
 			choice.Text = strings.TrimSpace(words)
 		}
 		if slices.ContainsFunc(choices, func(other Choice) bool { return other.Text == choice.Text }) {
-			a.fail("answer", fmt.Errorf("answer %q twice; reword one of them", syntax.Clip(choice.Text)))
+			a.fail("answer", fmt.Errorf("the answer %q appears twice; reword one of them", syntax.Clip(choice.Text)))
 		}
 		choices = append(choices, choice)
 	}

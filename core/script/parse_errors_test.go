@@ -1,8 +1,8 @@
 package script_test
 
 import (
+	"cmp"
 	"errors"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -95,13 +95,13 @@ func TestActionsOfArguments(t *testing.T) {
 		arguments      map[string]string
 		argument, want string
 	}{
-		{"clock", map[string]string{"node": "1"}, "speed", "speed is missing"},
-		{"clock", map[string]string{"node": "1", "speed": " "}, "speed", "speed is missing"},
+		{"clock", map[string]string{"node": "1"}, "speed", "the speed is missing"},
+		{"clock", map[string]string{"node": "1", "speed": " "}, "speed", "the speed is missing"},
 		{"clock", map[string]string{"node": "1", "speed": "50%", "how": "x"}, "how", `unexpected "how"`},
 		{"restart", map[string]string{"node": "1", "prevoet": "true"}, "prevoet", `unknown argument "prevoet" (did you mean prevote?)`},
 		{"run", map[string]string{"time": "1s", "within": "2s"}, "within", `unexpected "within"`},
-		{"run", map[string]string{"within": "2s"}, "condition", "condition is missing (legal: one like S1.role = leader)"},
-		{"camapign", nil, "", `unknown verb "camapign" (did you mean campaign?)`},
+		{"run", map[string]string{"within": "2s"}, "condition", "the condition is missing; write one such as leader = S1"},
+		{"camapign", nil, "", `unknown command "camapign" (did you mean campaign?)`},
 	} {
 		_, err := script.NewAction(row.verb, row.arguments)
 		require.EqualError(t, err, row.want)
@@ -117,7 +117,7 @@ func TestArgumentsAreNamedAsInErrors(t *testing.T) {
 		if _, err := script.NewAction(v.Name, nil); err != nil {
 			about, is := errors.AsType[core.ArgumentError](err)
 			require.True(t, is, v.Name)
-			require.True(t, strings.HasPrefix(err.Error(), about.Argument+" is missing"), "%s: %v", v.Name, err)
+			require.Regexp(t, `^(the (argument |number of )?|a )"?`+about.Argument+`("? node)? is missing`, err.Error(), v.Name)
 		}
 	}
 }
@@ -125,17 +125,84 @@ func TestArgumentsAreNamedAsInErrors(t *testing.T) {
 func TestCommonSlipsInALessonComeWithTheirCure(t *testing.T) {
 	t.Parallel()
 	for text, cure := range map[string]string{
-		"say It is\nnow over.":                    "to go on with the text above, begin this line with a space",
-		"ask Who?\n  + a\n  - b\nwhy So.":         "begin this line with a space",
-		"ask Who?\n- a\n+ b":                      "begin each answer and each why with a space",
+		"say It is\nnow over.":                    "if this line continues the text above, indent it",
+		"ask Who?\n  + a\n  - b\nwhy So.":         "indent it",
+		"ask Who?\n- a\n+ b":                      "indent every line below the question",
 		"ask Who?\n  - a\n  - b":                  "begin the right one with +",
-		"ask Who\n  leads?\n  + a\n  - b":         "keep the question on one line",
-		"ask Who?\n  + a\n  - b | leaders == 2":   `the condition of "b": column 9`,
-		"you campaign 1\nsay Well.":               "remove the word you",
-		"say Well.\nyou run for 1s":               "remove the word you",
-		"say Well.\nyou heal\nyou heal\nyou heal": "add a text above this line",
+		"ask Who\n  leads?\n  + a\n  - b":         "move it to the end of the line above",
+		"ask Who?\n  + a\n  - b | leaders == 2":   `in the condition of "b": leaders cannot be followed by "=="`,
+		"you campaign 1\nsay Well.":               `remove the word "you"`,
+		"say Well.\nyou run for 1s":               `remove the word "you"`,
+		"say Well.\nyou heal\nyou heal\nyou heal": "add a say above this line",
 	} {
 		_, err := script.Parse("glassraft 1\n" + text)
 		require.ErrorContains(t, err, cure, text)
+	}
+}
+
+// A newcomer's line leads to a line that works.
+func TestAdviceLeadsToAValidCommand(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct{ wrong, advice, right string }{
+		{"write 1 x=5", "propose 1 set x 5", ""},
+		{"Time out S1", "campaign 1", ""},
+		{"time-out S1", "campaign 1", ""},
+		{"isolate 1", "partition 1", ""},
+		{"cut off 1", "partition 1", ""},
+		{"kill 1", "crash 1", ""},
+		{"freeze 1", "pause 1", ""},
+		{"read x", "read 2 x", ""},
+		{"propose set x 5", "propose 1 set x 5", ""},
+		{"heal all", "heal", ""},
+		{"wait 1s", "run for 1s", ""},
+		{"run 1s", "run for 1s", ""},
+		{"add-nodes 3 voters = (1,2,3)", "add-nodes 3 voters=(1,2,3)", ""},
+		{"campaign 1 # now", "a comment needs a line of its own", "# now\ncampaign 1"},
+		{"expect x = 5", "S1.value(x)", "expect S1.value(x) = 5"},
+		{"expect S2.room = none", "S2.value(room)", "expect S2.value(room) = none"},
+		{"run until S2 is leader", "leader = S2", "run until leader = S2"},
+	} {
+		_, err := script.Parse("glassraft 1\n" + row.wrong)
+		require.ErrorContains(t, err, " "+row.advice, row.wrong)
+		require.NotContains(t, err.Error(), "did you mean", row.wrong)
+		_, err = script.Parse("glassraft 1\n" + cmp.Or(row.right, row.advice))
+		require.NoError(t, err, row.wrong)
+	}
+}
+
+// The parser rewords the errors of package core about a value, but still wraps them.
+func TestRewordedErrorsKeepTheirKind(t *testing.T) {
+	t.Parallel()
+	for _, line := range []string{"clock 1 50", "deliver 17", "crash 1 how=hard", "hostility mild", "propose-conf-change 1 x4", "deliver 17 # why"} {
+		_, err := script.ParseCommand(line)
+		require.ErrorIs(t, err, core.ErrMalformed, line)
+		require.NotContains(t, err.Error(), core.ErrMalformed.Error(), line)
+	}
+}
+
+func TestASentenceIsNotMistakenForAButton(t *testing.T) {
+	t.Parallel()
+	for _, line := range []string{"Time passes.", "Make a guess before you go on", "Write down the term."} {
+		_, err := script.Parse("glassraft 1\nsay Look at the nodes.\n" + line + "\n")
+		require.ErrorContains(t, err, "indent it", line)
+		require.NotContains(t, err.Error(), "write it like this", line)
+	}
+}
+
+func TestAButtonAfterYouLeadsToItsCommand(t *testing.T) {
+	t.Parallel()
+	_, err := script.Parse("glassraft 1\nsay Write something.\nyou write 1 x=5\n")
+	require.ErrorContains(t, err, "propose 1 set x 5")
+}
+
+// The reference states these defaults in prose, so TestDocumentedDefaultsChangeNothing doesn't see them.
+func TestDefaultsStatedInProse(t *testing.T) {
+	t.Parallel()
+	for line, option := range map[string]string{"tick 1": " count=1", "quiet all": " faultless=false", "report-snapshot 1 2": " delivered=false", "restore-disk 1": " copy=0"} {
+		without, err := script.ParseCommand(line)
+		require.NoError(t, err)
+		with, err := script.ParseCommand(line + option)
+		require.NoError(t, err)
+		require.Equal(t, without, with)
 	}
 }

@@ -76,30 +76,29 @@ func TestFilesThatAreScripts(t *testing.T) {
 
 func TestFilesThatAreNot(t *testing.T) {
 	t.Parallel()
-	configNames := strings.Join(core.ConfigNames(), ", ")
 	tests := []struct{ name, text, want string }{
-		{"a slip", "\n# hm\ncamapign 1\n", `script:3: unknown verb "camapign" (did you mean campaign?)`},
-		{"a slip before the events", "confg seed=1\n", `script:1: unknown verb "confg" (did you mean config?)`},
-		{"an event that is wrong", "crash 1\ntick\n", "script:2: tick: node is missing (usage: tick NODE [count=1])"},
-		{"another version", "glassraft 2\n", `script:1: version "2" (this program reads version 1)`},
-		{"no version", "glassraft\n", `script:1: version "" (this program reads version 1)`},
-		{"a version that comes late", "crash 1\nglassraft 1\n", "script:2: glassraft: must be the first line"},
-		{"two versions", "glassraft 1\nglassraft 1\n", "script:2: glassraft: must be the first line"},
-		{"a configuration that comes late", "crash 1\nconfig seed=1\n", "script:2: config: must come before the first command"},
+		{"a slip", "\n# hm\ncamapign 1\n", `script:3: unknown command "camapign" (did you mean campaign?)`},
+		{"a slip before the events", "confg seed=1\n", `script:1: unknown command "confg" (did you mean config?)`},
+		{"an event that is wrong", "crash 1\ntick\n", "script:2: tick: the node is missing; write it like this: tick 1 count=150"},
+		{"another version", "glassraft 2\n", `script:1: unknown script version "2"; the first line must be "glassraft 1"`},
+		{"no version", "glassraft\n", `script:1: unknown script version ""; the first line must be "glassraft 1"`},
+		{"a version that comes late", "crash 1\nglassraft 1\n", `script:2: "glassraft 1" must be the first line and appear only once; move or remove this line`},
+		{"two versions", "glassraft 1\nglassraft 1\n", `script:2: "glassraft 1" must be the first line and appear only once; move or remove this line`},
+		{"a configuration that comes late", "crash 1\nconfig seed=1\n", "script:2: config: move this line up to line 1, because it must come before every command, including title and level"},
 		{"a bad option", "config sede=1\n", `script:1: config: unknown option "sede" (did you mean seed?)`},
-		{"nothing like an option", "config wobble=1\n", `script:1: config: unknown option "wobble" (legal: ` + configNames + `)`},
-		{"a bad seed", "config seed=x\n", `script:1: config: bad configuration: seed=x (legal: a whole number)`},
-		{"a bad time", "config tick-us=1ms\n", `script:1: config: bad configuration: tick-us=1ms (legal: microseconds)`},
-		{"a bad value", "config inflight=x\n", "script:1: config: bad configuration: inflight=x (legal: a whole number)"},
+		{"nothing like an option", "config wobble=1\n", `script:1: config: unknown option "wobble"; see "The script language" in the manual for the full list`},
+		{"a bad seed", "config seed=x\n", `script:1: config: bad configuration: seed cannot be "x"; expected a whole number`},
+		{"a bad time", "config tick-us=1ms\n", `script:1: config: bad configuration: tick-us cannot be "1ms"; expected a whole number of microseconds`},
+		{"a bad value", "config inflight=x\n", `script:1: config: bad configuration: inflight cannot be "x"; expected a whole number`},
 		{"a configuration that no run can have", "glassraft 1\nconfig heartbeat-tick=500\n", "script:2: config: bad configuration: election-tick=150 (legal: more than heartbeat-tick=500, at most 600000)"},
-		{"an output with empty lines that never ends", "crash 1\n----\n----\na\n\nrestart 1\n", "script:1: the output between two lines ---- and two lines ---- does not end"},
-		{"an output with empty lines that ends half", "glassraft 1\ncrash 1\n----\n----\na\n\n----\n", "script:2: the output between two lines ---- and two lines ---- does not end"},
-		{"an option twice", "glassraft 1\nconfig seed=1 seed=2\n", `script:2: config: option "seed" given twice`},
-		{"an option on two lines", "glassraft 1\nconfig seed=1\nconfig prevote=true seed=1\n", `script:3: config: option "seed" given twice`},
-		{"a word that is nearly one", "glassraft 1\nconfig read-only=saef\n", `script:2: config: read-only "saef" (did you mean safe?)`},
-		{"a line without end", "glassraft 1\n" + strings.Repeat("\\\n", script.LineBytesMax+5), "script:2: line of 262209 bytes (legal: up to 262208)"},
-		{"a separator out of place", "crash 1\n\n----\n\n----\n", `script:5: unknown verb "----" (legal: ` + allVerbs + `)`},
-		{"a book", strings.Repeat("#", script.BytesMax+1), "script of more than 4 MiB (legal: up to 4194304 bytes)"},
+		{"an output with empty lines that never ends", "crash 1\n----\n----\na\n\nrestart 1\n", "script:1: the expected output begins with two ---- lines, but is not closed; add two ---- lines after it"},
+		{"an output with empty lines that ends half", "glassraft 1\ncrash 1\n----\n----\na\n\n----\n", "script:2: the expected output begins with two ---- lines, but is not closed; add two ---- lines after it"},
+		{"an option twice", "glassraft 1\nconfig seed=1 seed=2\n", `script:2: config: the option "seed" is given twice; remove one`},
+		{"an option on two lines", "glassraft 1\nconfig seed=1\nconfig prevote=true seed=1\n", `script:3: config: the option "seed" is given twice; remove one`},
+		{"a word that is nearly one", "glassraft 1\nconfig read-only=saef\n", `script:2: config: the option read-only cannot be "saef" (did you mean safe?)`},
+		{"a line without end", "glassraft 1\n" + strings.Repeat("\\\n", script.LineBytesMax+5), "script:2: the line is 262209 bytes long; shorten it to at most 262208"},
+		{"a separator out of place", "crash 1\n\n----\n\n----\n", `script:5: unknown command "----"; common ones are add-nodes, campaign, propose, crash, run, expect and say, and "The script language" in the manual lists them all`},
+		{"a book", strings.Repeat("#", script.BytesMax+1), "the script is too large; it can be up to 4 MiB"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -192,20 +191,20 @@ func utf16Of(text string, bigEndian bool) string {
 func TestCharactersThatCommandsDoNotHave(t *testing.T) {
 	t.Parallel()
 	for _, row := range []struct{ name, text, want string }{
-		{"a long dash in a verb", "glassraft 1\nadd–nodes 3\n", "script:2: column 4: – (U+2013) must be a plain -"},
-		{"a dash for an answer", "glassraft 1\nask Who?\n  – S1\n  + S2\n", "script:3: column 3: – (U+2013) must be a plain -"},
-		{"a separator that became dashes", "glassraft 1\ncrash 1\n——\nok\n", "script:3: column 1: — (U+2014) must be a plain -"},
-		{"quotes in a condition", "glassraft 1\nexpect any.value(x) = “5 apples”\n", "script:2: column 23: “ (U+201C) must be a plain \""},
-		{"quotes around one word", "glassraft 1\nexpect any.value(x) = „5“\n", "script:2: column 23: „ (U+201E) must be a plain \""},
-		{"quotes in an argument", "glassraft 1\nadd-nodes 1 content=“a b”\n", "script:2: column 21: “ (U+201C) must be a plain \""},
-		{"full-width characters", "glassraft 1\nadd-nodes 3 voters=（1,2,3）\n", "script:2: column 20: （ (U+FF08) must be a plain ("},
-		{"a capital letter", "glassraft 1\nCampaign 1\n", `script:2: "Campaign" must be in small letters: campaign`},
-		{"a capital letter at the beginning", "Glassraft 1\n", `script:1: "Glassraft" must be in small letters: glassraft`},
-		{"capital letters", "glassraft 1\nADD-NODES 3 VOTERS=(1,2,3)\n", `script:2: "ADD-NODES" must be in small letters: add-nodes`},
-		{"capital letters in an argument", "glassraft 1\nadd-nodes 3 VOTERS=(1,2,3)\n", `script:2: add-nodes: unknown argument "VOTERS" (did you mean voters?) (usage: ` + usageOf("add-nodes") + ")"},
-		{"a cell of a spreadsheet", "glassraft 1\n\"add-nodes 3 voters=(1,2,3)\"\n", "script:2: the line is in quotes, as spreadsheets save text with commas (save the script as plain text)"},
-		{"a sentence", "glassraft 1\nsay One.\nRead what S1’s log says.\n", `script:3: unknown verb "Read" (to go on with a say, an ask or a try, begin this line with a space, and leave no empty line above it)`},
-		{"a code page", "glassraft 1\n# Z\xfcrich\n", "script:2: column 4: byte 0xfc is not UTF-8 (save the file as UTF-8)"},
+		{"a long dash in a verb", "glassraft 1\nadd–nodes 3\n", "script:2: column 4: replace – (U+2013) with a plain -"},
+		{"a dash for an answer", "glassraft 1\nask Who?\n  – S1\n  + S2\n", "script:3: column 3: replace – (U+2013) with a plain -"},
+		{"a separator that became dashes", "glassraft 1\ncrash 1\n——\nok\n", "script:3: column 1: replace — (U+2014) with a plain -"},
+		{"quotes in a condition", "glassraft 1\nexpect any.value(x) = “5 apples”\n", `script:2: column 23: replace “ (U+201C) with a plain "`},
+		{"quotes around one word", "glassraft 1\nexpect any.value(x) = „5“\n", `script:2: column 23: replace „ (U+201E) with a plain "`},
+		{"quotes in an argument", "glassraft 1\nadd-nodes 1 content=“a b”\n", `script:2: column 21: replace “ (U+201C) with a plain "`},
+		{"full-width characters", "glassraft 1\nadd-nodes 3 voters=（1,2,3）\n", "script:2: column 20: replace （ (U+FF08) with a plain ("},
+		{"a capital letter", "glassraft 1\nCampaign 1\n", `script:2: commands are lower case; replace "Campaign" with campaign`},
+		{"a capital letter at the beginning", "Glassraft 1\n", `script:1: commands are lower case; replace "Glassraft" with glassraft`},
+		{"capital letters", "glassraft 1\nADD-NODES 3 VOTERS=(1,2,3)\n", `script:2: commands are lower case; replace "ADD-NODES" with add-nodes`},
+		{"capital letters in an argument", "glassraft 1\nadd-nodes 3 VOTERS=(1,2,3)\n", `script:2: add-nodes: unknown argument "VOTERS" (did you mean voters?)`},
+		{"a cell of a spreadsheet", "glassraft 1\n\"add-nodes 3 voters=(1,2,3)\"\n", "script:2: the line is in quotes, perhaps because a spreadsheet saved it; remove the quotes, or save the script as plain text"},
+		{"a sentence", "glassraft 1\nsay One.\nRead what S1’s log says.\n", `script:3: unknown command "Read"; if this line belongs to the say, ask or try above, indent it and leave no empty line before it`},
+		{"a code page", "glassraft 1\n# Z\xfcrich\n", "script:2: column 4: byte 0xfc is not valid UTF-8; save the file as UTF-8"},
 		{"a picture", "\x89PNG\r\n\x1a\n\x00\x00", "binary data, not text"},
 		{"bytes", "\x00\x01", "binary data, not text"},
 		{"half a character", "g\x00l\x00a", "binary data, not text"},
@@ -216,15 +215,6 @@ func TestCharactersThatCommandsDoNotHave(t *testing.T) {
 			require.EqualError(t, err, row.want)
 		})
 	}
-}
-
-func usageOf(verb string) string {
-	for _, v := range script.Verbs() {
-		if v.Name == verb {
-			return v.Name + " " + v.Usage
-		}
-	}
-	return ""
 }
 
 // Outputs that only differ in spaces at the end of a line are the same, and stay as they are.
@@ -261,9 +251,9 @@ func TestOnlyMembershipChangesContinueAProposal(t *testing.T) {
 	require.Equal(t, "v4 l5 r1 u2", f.Events()[0].(core.ProposeConfChange).Change.Changes)
 
 	for line, want := range map[string]string{
-		"v":                     "script:3: unknown verb",
-		"v4x":                   "script:3: unknown verb",
-		"v4 x5":                 "script:3: unknown verb",
+		"v":                     "script:3: unknown command",
+		"v4x":                   "script:3: unknown command",
+		"v4 x5":                 "script:3: unknown command",
 		"v99999999999999999999": "script:2: propose-conf-change: ",
 	} {
 		_, err := script.Parse(proposal + line + "\n")

@@ -24,13 +24,13 @@ func (p *fileParser) diagnoseTypography(start int, err error) error {
 			for _, c := range line {
 				column++
 				if ascii := syntax.ToASCII(c); ascii != c {
-					return LineError{start + i + 1, fmt.Errorf("column %d: %c (U+%04X) must be a plain %c", column, c, c, ascii)}
+					return LineError{start + i + 1, fmt.Errorf("column %d: replace %c (U+%04X) with a plain %c", column, c, c, ascii)}
 				}
 			}
 		}
 	}
 	if strings.HasPrefix(plain[0], `"`) {
-		return errors.New("the line is in quotes, as spreadsheets save text with commas (save the script as plain text)")
+		return errors.New("the line is in quotes, perhaps because a spreadsheet saved it; remove the quotes, or save the script as plain text")
 	}
 	verb, _ := firstWord(plain[0])
 	lower := strings.ToLower(verb)
@@ -41,7 +41,7 @@ func (p *fileParser) diagnoseTypography(start int, err error) error {
 	}
 	plain[0] = strings.Replace(plain[0], verb, lower, 1)
 	if _, valid := p.tryStatement(plain); valid || verb == strings.ToUpper(verb) {
-		return LineError{start + 1, fmt.Errorf("%q must be in small letters: %s", verb, lower)}
+		return LineError{start + 1, fmt.Errorf("commands are lower case; replace %q with %s", verb, lower)}
 	}
 	return err
 }

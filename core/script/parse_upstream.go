@@ -60,15 +60,15 @@ func (p *fileParser) parseSubtest(words []string) error {
 	isWellFormed := len(words) == 1 || len(words) == 2 && words[0] == "end"
 	switch {
 	case !isWellFormed:
-		return fmt.Errorf("%s: legal are %[1]s NAME and %[1]s end [NAME]", subtestVerb)
+		return fmt.Errorf(`expected "%s NAME" or "%[1]s end [NAME]"`, subtestVerb)
 	case words[0] != "end" && outer != "" && !strings.HasPrefix(words[0], outer+"/"):
-		return fmt.Errorf("%s %q in the subtest %s (legal: %[3]s/NAME)", subtestVerb, syntax.Clip(words[0]), outer)
+		return fmt.Errorf("%s %q is nested in %s; name it %[3]s/NAME", subtestVerb, syntax.Clip(words[0]), outer)
 	case words[0] != "end":
 		p.subtests = append(p.subtests, subtest{words[0], p.at})
 	case outer == "":
-		return fmt.Errorf("%s end: no subtest has begun", subtestVerb)
+		return fmt.Errorf("%s end: no subtest is open; remove this line", subtestVerb)
 	case len(words) == 2 && words[1] != outer:
-		return fmt.Errorf("%s end %q (legal: %s)", subtestVerb, syntax.Clip(words[1]), outer)
+		return fmt.Errorf("%s end: expected the name of the open subtest, %s, but found %q", subtestVerb, outer, syntax.Clip(words[1]))
 	default:
 		p.subtests = p.subtests[:len(p.subtests)-1]
 	}
@@ -92,7 +92,7 @@ func (f *File) CheckVersion() error {
 		// script also uses Glassraft's own verbs.
 		if c.Expected == nil || ours && !transcript.Same(*c.Expected, a.Text+"\n") {
 			verb, _ := firstWord(a.Command)
-			return LineError{c.Line, fmt.Errorf("%w: without it, this is one of etcd/raft's own scripts, in which %s does nothing (%s)", ErrNoVersion, verb, a.Text)}
+			return LineError{c.Line, fmt.Errorf("%w; add it, or the file is treated as one of etcd/raft's own scripts, in which this %s does nothing (%s)", ErrNoVersion, verb, a.Text)}
 		}
 	}
 	return nil

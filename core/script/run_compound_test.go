@@ -32,7 +32,7 @@ func TestDeliveriesKeepTheirOrder(t *testing.T) {
 	for text, want := range map[string]string{
 		"deliver-msgs 3 drop=3":               "messages to 3 cannot be dropped after others to it",
 		"deliver-msgs drop=(3,3)":             "messages to 3 cannot be dropped after others to it",
-		"deliver-msgs 1 type=MsgApp type=Mix": `argument "type" given twice`,
+		"deliver-msgs 1 type=MsgApp type=Mix": `argument "type" is given twice`,
 		"deliver-msgs type=MsgApp":            "node is missing",
 	} {
 		_, err := script.ParseCommand(text)
@@ -47,7 +47,7 @@ func TestACommandNamesOnlySoManyNodes(t *testing.T) {
 	for _, verb := range []string{"stabilize", "deliver-msgs", "process-ready", "process-apply-thread"} {
 		parsed(t, verb+strings.Repeat(" 1", 100))
 		_, err := script.ParseCommand(verb + strings.Repeat(" 1", 101))
-		require.ErrorContains(t, err, "101 nodes (legal: up to 100 in one command)")
+		require.ErrorContains(t, err, "the command lists 101 nodes; list at most 100")
 	}
 }
 
@@ -73,15 +73,15 @@ func TestEndsOfRuns(t *testing.T) {
 		require.Equal(t, action, parsed(t, action.String()))
 	}
 	for text, want := range map[string]string{
-		"run until safe within 1s within 2s":                     `"within" given twice`,
-		"run until safe log-level=INFO within 1s log-level=WARN": `argument "log-level" given twice`,
+		"run until safe within 1s within 2s":                     `"within" is given twice`,
+		"run until safe log-level=INFO within 1s log-level=WARN": `argument "log-level" is given twice`,
 		"run until within 2s":                                    "condition is missing",
 		"run until":                                              "condition is missing",
-		"run until safe within soon":                             `within "soon" (legal: a time`,
+		"run until safe within soon":                             `before the unit), but found "soon"`,
 		"run until safe log-level=lodu":                          "log level",
 		"run for 2s within 3s":                                   `unexpected "within"`,
-		"run for":                                                "time \"\" (legal: a time",
-		`run until any.value(x) = "a within 2s`:                  "is not quoted text",
+		"run for":                                                `before the unit), but found ""`,
+		`run until any.value(x) = "a within 2s`:                  "has no closing quote",
 	} {
 		_, err := script.ParseCommand(text)
 		require.ErrorContains(t, err, want, text)
@@ -194,12 +194,12 @@ expect S2.pending = 0
 func TestAsk(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		"ask Who?\n  - S1\n  - S2":               "no answer is right",
-		"ask Who?\n  + S1":                       "fewer than two answers",
-		"ask Who? | leader = S1\n  + S1\n  - S2": `question with a condition, which stands behind an answer: "Who? | leader = S1"`,
-		"ask Who?\n  + S1\n  - S1 | leader = S1": `answer "S1" twice`,
-		"ask Who?\n  - S1\n  ? S2":               `"? S2" is no answer`,
-		"ask Who?\n  - S1\n  + ":                 "answer without words",
+		"ask Who?\n  - S1\n  - S2":               "no answer is marked as right",
+		"ask Who?\n  + S1":                       "expected at least two answers",
+		"ask Who? | leader = S1\n  + S1\n  - S2": `a question cannot have a condition`,
+		"ask Who?\n  + S1\n  - S1 | leader = S1": `answer "S1" appears twice`,
+		"ask Who?\n  - S1\n  ? S2":               `unexpected line "? S2"`,
+		"ask Who?\n  - S1\n  + ":                 "a line has only a +",
 		"ask Who?\n  + S1\n  + S2":               "",
 		"ask Who?\n  + S1\n  - S2":               "",
 	} {
@@ -221,10 +221,10 @@ func TestFigure(t *testing.T) {
 		require.Equal(t, "figure "+name, a.String())
 	}
 	for text, want := range map[string]string{
-		"figure":              "figure: figure is missing (usage: figure 16-top|16-bottom|history-N[-judged])",
-		"figure 17":           `figure: figure "17" (legal: ` + strings.Join(script.Figures, ", ") + `) (usage: figure 16-top|16-bottom|history-N[-judged])`,
-		"figure 16-tpo":       `figure: figure "16-tpo" (did you mean 16-top?) (usage: figure 16-top|16-bottom|history-N[-judged])`,
-		"figure 16-top twice": `figure: unexpected "twice" (usage: figure 16-top|16-bottom|history-N[-judged])`,
+		"figure":              "figure: the figure is missing; write it like this: figure 16-top",
+		"figure 17":           `figure: unknown value "17"; expected ` + strings.Join(script.Figures[:len(script.Figures)-1], ", ") + " or history-6-judged",
+		"figure 16-tpo":       `figure: unknown value "16-tpo" (did you mean 16-top?)`,
+		"figure 16-top twice": `figure: unexpected "twice"; write it like this: figure 16-top`,
 	} {
 		_, err := script.ParseCommand(text)
 		require.EqualError(t, err, want)

@@ -45,7 +45,8 @@ func TestCommandsCanNameTheLeader(t *testing.T) {
 	result = run(t, "glassraft 1\nadd-nodes 25 voters=(1,2,3)\ncampaign 2\nstabilize\ndeliver-msgs 25 drop=leader\ndeliver-msgs 2 drop=leader\n")
 	require.Len(t, result.Differences, 1)
 	require.Equal(t, 6, result.Differences[0].Line)
-	require.ErrorContains(t, result.Differences[0].Err, "messages to 2 cannot be dropped after others to it")
+	require.EqualError(t, result.Differences[0].Err, // Scripts can state this text as an output.
+		"deliver-msgs: messages to 2 cannot be dropped after others to it (legal: drop=2 before) (usage: deliver-msgs NODE ... [drop=(2,3)] [type=MsgApp])")
 	_, err = script.ParseCommand("crash ledaer")
-	require.ErrorContains(t, err, `node "ledaer"`)
+	require.ErrorContains(t, err, `a node such as 1 or S1, but found "ledaer"`)
 }

@@ -103,17 +103,17 @@ func unpack(saved []byte) (string, error) {
 	}
 	version, rest, _ := strings.Cut(rest, " ")
 	if version != "1" && version != saveVersion {
-		return "", fmt.Errorf("history of version %q (this program reads versions 1 and %s)", version, saveVersion)
+		return "", fmt.Errorf("the saved run has version %q, but this program only reads versions 1 and %s", version, saveVersion)
 	}
 	sum, size, _ := strings.Cut(rest, " ")
 	sum, hasSum := strings.CutPrefix(sum, "crc32=")
 	size, hasSize := strings.CutPrefix(size, "bytes=")
 	length, err := strconv.ParseUint(size, 10, 32)
 	if !hasSum || !hasSize || err != nil {
-		return "", fmt.Errorf("%w: first line %q (legal: %s %s crc32=SUM bytes=LENGTH)", ErrDamaged, header, saveMagic, version)
+		return "", fmt.Errorf("%w: the first line is %q; expected %s %s crc32=SUM bytes=LENGTH", ErrDamaged, header, saveMagic, version)
 	}
 	if length > SaveBytesMax {
-		return "", fmt.Errorf("history of %d bytes when unpacked (legal: up to %d)", length, SaveBytesMax)
+		return "", fmt.Errorf("the saved run is %d bytes long when unpacked; it can be up to %d", length, SaveBytesMax)
 	}
 	// Reading one extra byte is enough to detect a text that is too long.
 	body, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed)), int64(length)+1))

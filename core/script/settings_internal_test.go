@@ -29,7 +29,7 @@ func TestHostilityIsToldToTheSchedule(t *testing.T) {
 		require.Equal(t, want, r.weather, line)
 	}
 	_, err := ParseCommand("hostility ruogh")
-	require.ErrorContains(t, err, `hostility "ruogh" (did you mean rough?)`)
+	require.ErrorContains(t, err, `hostility: unknown value "ruogh" (did you mean rough?)`)
 }
 
 // The words that errors suggest must be legal.

@@ -85,20 +85,20 @@ func TestOddCommandsAgainstRafttest(t *testing.T) {
 func TestOddCommandsThatEndTheTest(t *testing.T) {
 	t.Parallel()
 	for command, want := range map[string]string{
-		"campaign x":                        `campaign: node "x"`,
-		"status":                            "status: node is missing",
+		"campaign x":                        `campaign: expected a node such as 1 or S1, but found "x"`,
+		"status":                            "status: the node is missing",
 		"deliver-msgs 3 drop=3":             "messages to 3 cannot be dropped",
 		"deliver-msgs 3 type=MsgFoo":        `message type "MsgFoo"`,
-		"add-nodes x":                       `count "x"`,
-		"add-nodes 1 voters=(x)":            `voters "x"`,
-		"add-nodes 1 prevote=maybe index=2": "prevote=maybe",
+		"add-nodes x":                       `for count, but found "x"`,
+		"add-nodes 1 voters=(x)":            `a node such as 1 or S1, but found "x"`,
+		"add-nodes 1 prevote=maybe index=2": `prevote cannot be "maybe"`,
 		"propose-conf-change 1 v1=true":     "exactly one operation",
 		"propose-conf-change 1\nv26":        "node 26 (legal: 1 to 25)",
 		"send-snapshot 1":                   "receiver is missing",
 		"send-snapshot 1 2 3":               `unexpected "3"`,
 		"set-randomized-election-timeout 1": "timeout is missing",
-		"transfer-leadership from=1":        "to is missing",
-		"camapign 1":                        `unknown verb "camapign"`,
+		"transfer-leadership from=1":        `the "to" node is missing`,
+		"camapign 1":                        `unknown command "camapign"`,
 	} {
 		_, err := script.Parse(command + "\n----\nok\n")
 		require.ErrorContains(t, err, want, command)
@@ -163,11 +163,11 @@ func TestSubtestsOfUpstream(t *testing.T) {
 		{"one", "subtest a\n\n" + add + "\nsubtest end\n", ""},
 		{"one with its name at the end", "subtest a\n" + add + "\nsubtest end a\n\nsubtest b\nsubtest end b\n", ""},
 		{"one in another", "subtest a\nsubtest a/b\n" + add + "\nsubtest end a/b\n\nsubtest end a\n", ""},
-		{"no name", "subtest\n", "script:1: subtest: legal are subtest NAME and subtest end [NAME]"},
-		{"no beginning", add + "\nsubtest end\n", "script:4: subtest end: no subtest has begun"},
-		{"no end", "\nsubtest a\n" + add, "script:2: subtest a does not end (legal: subtest end below it)"},
-		{"the end of another", "subtest a\nsubtest end b\n", `script:2: subtest end "b" (legal: a)`},
-		{"a name that does not fit", "subtest a\nsubtest b\n", `script:2: subtest "b" in the subtest a (legal: a/NAME)`},
+		{"no name", "subtest\n", `script:1: expected "subtest NAME" or "subtest end [NAME]"`},
+		{"no beginning", add + "\nsubtest end\n", "script:4: subtest end: no subtest is open; remove this line"},
+		{"no end", "\nsubtest a\n" + add, `script:2: subtest a is not closed; add the line "subtest end" after its commands`},
+		{"the end of another", "subtest a\nsubtest end b\n", `script:2: subtest end: expected the name of the open subtest, a, but found "b"`},
+		{"a name that does not fit", "subtest a\nsubtest b\n", `script:2: subtest "b" is nested in a; name it a/NAME`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
@@ -190,7 +190,7 @@ func TestSubtestsOfUpstream(t *testing.T) {
 func TestTheFirstLineIsMissing(t *testing.T) {
 	t.Parallel()
 	const index = "index must be specified as > 1 due to bootstrap"
-	const missing = "the first line, glassraft 1, is missing: without it, this is one of etcd/raft's own scripts, in which add-nodes does nothing (" + index + ")"
+	const missing = "the first line, glassraft 1, is missing; add it, or the file is treated as one of etcd/raft's own scripts, in which this add-nodes does nothing (" + index + ")"
 	for _, row := range []struct{ name, text, want string }{
 		{"commands", "# x\nadd-nodes 3 voters=(1,2,3)\nrun until leader != none\n", "script:2: " + missing},
 		{"outputs, too", "title x\nadd-nodes 1 voters=(1)\n----\nINFO 1 became follower at term 0\n", "script:2: " + missing},

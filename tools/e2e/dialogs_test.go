@@ -54,9 +54,9 @@ func TestSlowWrongInputIsAnsweredBesideItsField(t *testing.T) {
 	}{
 		// This dialog keeps its values and shows the first problem, so its fields come last to first.
 		{"new", "more", "speed=9", "speed"},
-		{"new", "latency-max", "5", "from 10 to"},
-		{"new", "timeout-min", "soon", "Election timeout: write a time"},
-		{"propose-key", "times", "201", `"201" (legal: 1 to 200)`},
+		{"new", "latency-max", "5", "as long as the first, 10 ms"},
+		{"new", "timeout-min", "soon", "Election timeout, in ms: expected a number"},
+		{"propose-key", "times", "201", `from 1 to 200, but got "201"`},
 		{"propose-key", "key", " ", "empty"},
 		{"hostility", "count", "many", "many"},
 		{"hostility", "loss", "120%", "120%"},

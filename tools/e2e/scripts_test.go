@@ -128,7 +128,7 @@ func TestAScriptIsWritten(t *testing.T) {
 	const input = `[data-testid="script-input"]`
 	p.WaitUntil(t, "document.activeElement === "+query(input))
 	p.waitForDraw(func() { p.keys("add-nodes 3 voters=(1,2,3)\ncamx\nhea") }) // Wait for the whole text: parts of it have other errors and completions.
-	p.waitText("script-error", `line 5: unknown verb "camx"`)
+	p.waitText("script-error", `line 5: unknown command "camx"`)
 	p.press("script-word")
 	p.WaitUntil(t, query(input)+`.value.endsWith("camx\nheal ")`)
 	require.True(t, evaluate[bool](p, "document.activeElement === "+query(input)))

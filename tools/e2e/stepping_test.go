@@ -63,7 +63,7 @@ func TestSlowRunUntilAndRunFor(t *testing.T) {
 		{"a condition that cannot be read", "run-until", []field{{"condition", "leeder = none"}}, nil, "condition", "leeder"},
 		{"no condition", "run-until", []field{{"condition", ""}}, nil, "condition", ""},
 		{"a time that cannot be read", "run-until", []field{{"within", "soon"}}, nil, "within", "soon"},
-		{"a condition that does not come true", "run-until", []field{{"condition", "term = 99"}, {"within", "100ms"}}, nil, "condition", "does not hold within 100ms"},
+		{"a condition that does not come true", "run-until", []field{{"condition", "term = 99"}, {"within", "100ms"}}, nil, "condition", "didn’t become true"},
 		{"some time", "run-for", []field{{"span", "250ms"}}, func(f frame) bool { return f.Now == 250*core.Millisecond }, "", ""},
 		{"no time", "run-for", []field{{"span", "a while"}}, nil, "span", "a while"},
 	} {

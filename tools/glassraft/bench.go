@@ -20,9 +20,9 @@ import (
 
 var benchSubcommand = cli.Subcommand{
 	Name:    "bench",
-	Summary: "measure the engine against the bare library, and the speed of find",
+	Summary: "measure the simulator's overhead over plain etcd/raft, and the speed of find",
 	Examples: []cli.Example{
-		{Command: "bench", Description: "measure the engine; this takes a few minutes"},
+		{Command: "bench", Description: "measure the simulator; this takes a few minutes"},
 		{Command: "bench -figure16", Description: "measure how long elections take"},
 	},
 	Prepare: prepareBench,

@@ -12,7 +12,7 @@ import (
 
 var buildSubcommand = cli.Subcommand{
 	Name:    "build",
-	Summary: "write the page into a folder that any web server can serve",
+	Summary: "write the web app into a folder that any web server can serve",
 	Examples: []cli.Example{
 		{Command: "build -o dist", Description: "write the site into the folder dist"},
 		{Command: "build -single glassraft.html", Description: "write one file that opens without a server"},
@@ -25,7 +25,7 @@ func prepareBuild(flags *flag.FlagSet) cli.RunFunc {
 	dir := flags.String("o", "dist", "`folder` to write the site into")
 	quality := flags.Int("brotli", defaultQuality(),
 		fmt.Sprintf("brotli `quality`, 0 to %d; %d takes minutes and makes the files a tenth smaller", site.BrotliMax, site.BrotliMax))
-	single := flags.String("single", "", "write one HTML `file` instead, with everything in it, which opens without a server")
+	single := flags.String("single", "", "instead of a folder, write the whole web app as one HTML `file` that opens without a server")
 	return func(ctx context.Context, _ []string, stdout, _ io.Writer) error {
 		if *quality < 0 || *quality > site.BrotliMax {
 			return cli.UsageError("-brotli %d: want 0 to %d", *quality, site.BrotliMax)

@@ -23,7 +23,7 @@ func completionSubcommand(p *cli.Program) cli.Subcommand {
 	return cli.Subcommand{
 		Name:        "completion",
 		Arguments:   "SHELL",
-		Summary:     "print a script with which bash, zsh or fish completes flags, lessons and challenges",
+		Summary:     "print a script that sets up tab completion in bash, zsh or fish",
 		Examples:    []cli.Example{{Command: "completion bash", Description: "print the script for bash"}},
 		Details:     completionDetails,
 		Completions: map[string]func() []string{"": func() []string { return cli.Shells }},

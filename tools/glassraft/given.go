@@ -19,10 +19,10 @@ import (
 var givenSubcommand = cli.Subcommand{
 	Name:      "given",
 	Arguments: "[LOGS]",
-	Summary:   "construct a run that ends in the given Raft logs, or say why none can",
+	Summary:   "construct a run that ends in the given Raft logs, or explain why there is none",
 	Examples: []cli.Example{
-		{Command: "given '1 2 / 1 2 / 1 3'", Description: "print a run, who can win, and which entries are safe"},
-		{Command: "given -nodes 5 '1 1 3 / 1 2'", Description: "ask about two logs of five"},
+		{Command: "given '1 2 / 1 2 / 1 3'", Description: "print a run, which nodes can win the next election, and which entries are safe"},
+		{Command: "given -nodes 5 '1 1 3 / 1 2'", Description: "give the logs of only two nodes in a cluster of five"},
 	},
 	Details: givenDetails,
 	Prepare: prepareGiven,
@@ -30,9 +30,10 @@ var givenSubcommand = cli.Subcommand{
 
 // givenDetails is printed below the flags in the help of given.
 const givenDetails = `
-LOGS has the terms of each node's entries, with a line for each node or slashes between them. Write - for an empty
-log (after --, if it comes first), and _ for a gap. It takes up to 9 logs, 40 entries in each, and term 99. Without LOGS, or with a lone -,
-it reads standard input. An entry may carry its index or command, as in [2:T1], (1,2) or [1:add].
+LOGS lists the term of each entry in each node's log. Separate the logs with slashes or line breaks. Write - for an empty
+log (if LOGS begins with it, put -- before LOGS), and _ for a missing entry. An entry can include its index or command, as in
+[2:T1], (1,2) or [1:add]. You can give up to 9 logs of 40 entries each, with terms up to 99. If LOGS is omitted or is
+just -, the logs are read from standard input.
 
 It prints the run as a script, and the answers as comments. Another release may choose another run.
 

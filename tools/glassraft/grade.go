@@ -23,13 +23,13 @@ import (
 var gradeSubcommand = cli.Subcommand{
 	Name:      "grade",
 	Arguments: "RESULT...",
-	Summary:   "check the results of challenges that students have handed in, and print a table",
+	Summary:   "grade students' submissions for challenges, and print a table",
 	Examples: []cli.Example{
-		{Command: "grade -challenge homework.txt results", Description: "check the files in the folder results against your challenge"},
+		{Command: "grade -challenge homework.txt results", Description: "check the submissions in the results folder against your challenge"},
 		{Command: "grade -challenge homework.txt -csv -o grades.csv form.xlsx", Description: "check the links in a spreadsheet, and write a file for Excel"},
 		{Command: "grade -challenge homework.txt -class canvas.csv -o gradebook.csv submissions.zip", Description: "write a gradebook that Canvas can import"},
-		{Command: "grade -challenge homework.txt -class canvas.csv -fill HW4 -o graded.csv submissions.zip", Description: "fill in a column of your own file"},
-		{Command: "grade results.zip", Description: "check results for the challenges of the course"},
+		{Command: "grade -challenge homework.txt -class canvas.csv -fill HW4 -o graded.csv submissions.zip", Description: "write the scores into the HW4 column of a copy of your class list"},
+		{Command: "grade results.zip", Description: "grade submissions for the built-in challenges"},
 	},
 	FlagGroups: []cli.FlagGroup{
 		{Names: []string{"challenge", "class", "csv", "o"}},
@@ -43,47 +43,46 @@ var gradeSubcommand = cli.Subcommand{
 
 // gradeDetails is printed below the flags in the help of grade.
 const gradeDetails = `
-RESULT is a result's file or link, a text, mail or web page with such links, a spreadsheet with them in any column
-(CSV, .xlsx or .ods), or a folder or zip archive with any of these. The name - stands for standard input.
+RESULT is a student's submission, as a file or a link. It can also be a text file, an email, a web page or a spreadsheet (CSV,
+.xlsx or .ods) that contains such links, or a folder or zip archive with any of these. Use - to read standard input.
 
-With -class, the table has a row for each student, and a column for each challenge that -challenge gives. A result
-is that of the student whose id, login, address or name is in its path or its row. Without -class, the student is
-whoever Canvas, Blackboard, Gradescope, Moodle, Brightspace, a form or a mail says has handed it in.
+With -class, the table has a row for each student and a column for each challenge that you pass to -challenge. A submission
+is credited to the student whose ID, login, email address or name appears in its file path or spreadsheet row. Without -class,
+it is credited to the sender that Canvas, Blackboard, Gradescope, Moodle, Brightspace, the form or the email recorded.
 
-With -fill, -o writes your class list, in which only the grades of that column change. None is erased or lowered.
-Standard error lists each cell that changes, also without -o. An import can overwrite grades, so read the warnings
-there first.
+With -fill, -o saves a copy of your class list in which only the grades in that column change. No grade is erased or lowered.
+The changes are listed on standard error, so you can preview them by leaving out -o. Read the warnings there before you
+import the file, because an import can overwrite grades.
 
-The file of -assign begins with the line source,student. Each further line has the path of a result, and the id,
-address or name of a student. A group takes a line for each member. The page can save such a file.
+The file for -assign is a CSV file that begins with the line source,student. Each further line has a submission's path and a
+student's ID, email address or name. For group work, add a line for each member. The web app can write this file for you.
 
-Results count for the challenges given with -challenge and for the course's own. If -challenge names any course
-challenge, the other course challenges don't count.
-A challenge among the results never counts. The moves are played again on your copy, and a result for an
-altered challenge is not counted. Whatever can't be read gets a row that says why.
+grade accepts submissions for the challenges that you pass to -challenge, and for all built-in challenges unless -challenge
+selects some of them. It replays each student's moves on your copy of the challenge, and never uses a challenge file that it
+finds among the submissions. A submission for an altered challenge isn't counted. Anything unreadable gets a row that says why.
 
 ` + table.Caution + `
 
-The exit status is 0 if there is a table, whatever its rows say, and 2 if a challenge, a column or a name on the command
-line can't be used.
+The exit status is 0 if grade produced a table, even if some submissions failed, and 2 if a challenge, a column or a name on
+the command line can't be used.
 `
 
 func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 	var challenges []string
-	flags.Func("challenge", "your `challenge`: a file, a folder of them, its link, or a name from the course; may be given several times",
+	flags.Func("challenge", "the `challenge` that you assigned: a file, a folder of challenge files, a link, or the name of a built-in challenge; you can repeat this flag",
 		func(name string) error { challenges = append(challenges, name); return nil })
-	classList := flags.String("class", "", "print a gradebook for the students in this `file`: a list of names, or the gradebook of your platform")
+	classList := flags.String("class", "", "print a gradebook for the students in this `file`: a list of names, or a gradebook exported from your learning management system (LMS)")
 	var columns, points []string
-	flags.Func("fill", "put the scores into this `column` of the class list: a heading, a part of one, or a letter; once for each challenge",
+	flags.Func("fill", "write the scores into this `column` of the class list. Give the column's header, part of its header, or its letter. Use -fill once for each challenge",
 		func(column string) error { columns = append(columns, column); return nil })
-	flags.Func("points", "the `number` of points for a solution, if not what the class list states; once, or once for each -fill",
+	flags.Func("points", "the `number` of points for solving a challenge, which overrides the number in the class list. Give it once for all columns, or once for each -fill",
 		func(number string) error { points = append(points, number); return nil })
-	assigned := flags.String("assign", "", "match results to students as listed in this `file`")
+	assigned := flags.String("assign", "", "match submissions to students as listed in this `file`")
 	asCSV := flags.Bool("csv", false, "print CSV instead of a table")
 	output := flags.String("o", "", "write to this `file` instead of standard output; a name that ends in .csv implies -csv")
 	var settings table.Settings
-	flags.StringVar(&settings.NameColumn, "name-column", "", "the `column` with the students' names in a sheet of results: a heading, a letter, or two as in B+C")
-	flags.StringVar(&settings.IDColumn, "id-column", "", "the `column` with their ids or addresses")
+	flags.StringVar(&settings.NameColumn, "name-column", "", "the `column` with the students' names in a spreadsheet of submissions. Give its header or letter, or two columns as in B+C")
+	flags.StringVar(&settings.IDColumn, "id-column", "", "the `column` with the students' IDs or email addresses in a spreadsheet of submissions")
 	flags.StringVar(&settings.Encoding, "encoding", "", "the `encoding` of files that aren't Unicode, such as gbk, shift_jis or windows-1250")
 	return func(ctx context.Context, results []string, stdout, stderr io.Writer) error {
 		if len(results) == 0 {
@@ -158,7 +157,7 @@ func pairFills(columns, points []string) (fills []table.Fill, err error) {
 	case len(points) > 0 && len(columns) == 0:
 		return nil, cli.UsageError("-points needs -fill")
 	case len(points) > 1 && len(points) != len(columns):
-		return nil, cli.UsageError("-points: given %d times (legal: once, or once for each -fill)", len(points))
+		return nil, cli.UsageError("-points was given %d times; give it once for all columns, or once for each -fill", len(points))
 	}
 	for i, column := range columns {
 		fill := table.Fill{Column: column}

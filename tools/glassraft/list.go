@@ -14,12 +14,12 @@ import (
 var listSubcommand = cli.Subcommand{
 	Name:      "list",
 	Arguments: "[lessons|challenges]",
-	Summary:   "list the names of the course's lessons and challenges",
+	Summary:   "list the names of the built-in lessons and challenges",
 	Examples: []cli.Example{
 		{Command: "list", Description: "print all names with their titles"},
 		{Command: "list challenges", Description: "print only the challenges"},
 	},
-	Details:     "play, find and grade take these names, and links to the page contain them.",
+	Details:     "You can pass these names to play, find and grade, and use them in links to the web app.",
 	Completions: map[string]func() []string{"": func() []string { return []string{"lessons", "challenges"} }},
 	Prepare:     func(*flag.FlagSet) cli.RunFunc { return listCourse },
 }

@@ -28,9 +28,9 @@ func TestRunWithoutWork(t *testing.T) {
 		wantErr    string
 	}{
 		{"nothing", nil, cli.StatusUsage, "", "usage: glassraft SUBCOMMAND"},
-		{"help", []string{"help"}, cli.StatusOK, "build      write the page into a folder", ""},
-		{"help of no subcommand", []string{"help", "me"}, cli.StatusOK, "build      write the page into a folder", ""},
-		{"help as a flag", []string{"-h"}, cli.StatusOK, "serve the page on this machine", ""},
+		{"help", []string{"help"}, cli.StatusOK, "build      write the web app into a folder", ""},
+		{"help of no subcommand", []string{"help", "me"}, cli.StatusOK, "build      write the web app into a folder", ""},
+		{"help as a flag", []string{"-h"}, cli.StatusOK, "serve the web app locally", ""},
 		{"the version", []string{"version"}, cli.StatusOK, "\ngo.etcd.io/raft/v3 v3.", ""},
 		{"the version as a flag", []string{"--version"}, cli.StatusOK, "page: built from the sources\n", ""},
 		{"help of serve", []string{"serve", "-h"}, cli.StatusOK, "-addr host:port", ""},

@@ -19,7 +19,7 @@ const raftModule = "go.etcd.io/raft/v3"
 
 var versionSubcommand = cli.Subcommand{
 	Name:    "version",
-	Summary: "print the versions of this program, the library and Go",
+	Summary: "print the versions of Glassraft, etcd/raft and Go",
 	Examples: []cli.Example{
 		{Command: "version", Description: "print what a bug report should include"},
 	},

@@ -93,7 +93,7 @@ func TestNoUncertainCellIsFilled(t *testing.T) {
 		"a lab and its parts":  {"Name,Lab 1.2,Lab 1 (77)\nSam Roe,,\n", "Lab 1", "1", "Sam Roe,,1"},
 		"rows that differ":     {"Task,Name,Login,Score\na,Sam Roe,sroe,\nb,Sam Roe,sroe,\n", "Score", "1", "a,Sam Roe,sroe,\nb,Sam Roe,sroe,\n"},
 		"their note":           {"Task,Name,Login,Score\na,Sam Roe,sroe,\nb,Sam Roe,sroe,\n", "Score", "1", "rows 2 and 3 differ"},
-		"no header":            {"1. Kim Lee,,\n2. Sam Roe,,EX\n", "C", "1", "needs a heading"},
+		"no header":            {"1. Kim Lee,,\n2. Sam Roe,,EX\n", "C", "1", "give it a header"},
 		"typed points":         {"Name;HW\nSam Roe;\n", "HW", "3.333", "Sam Roe;3,333"},
 	} {
 		book := filledIn(t, row.class, row.column, row.points)

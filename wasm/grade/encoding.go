@@ -44,7 +44,7 @@ func (r *reader) charsetFor(source string, names []string) func([]byte) string {
 
 func validateEncoding(name string) error {
 	if _, err := htmlindex.Get(name); name != "" && err != nil {
-		return say.Error("{name} is not an encoding (legal: {encodings}, and others)", clean(name, nameLengthMax), strings.Join(table.Encodings, ", "))
+		return say.Error("{name} is not a known encoding; try one of {encodings}", clean(name, nameLengthMax), strings.Join(table.Encodings, ", "))
 	}
 	return nil
 }

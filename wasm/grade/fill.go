@@ -77,8 +77,7 @@ func (k *class) findGradeColumn(name string) (int, error) {
 	case len(found) > 1:
 		return 0, say.Error("“{column}” fits several columns; choose {columns}", quoted(name), say.Alternatives(k.describeColumns(found)))
 	}
-	legal := cmp.Or(say.Commas(k.describeColumns(k.offeredColumns())), say.Text("none"))
-	return 0, say.Error("the class list has no column “{column}” for grades (legal: {columns}); a new column needs a heading first", quoted(name), legal)
+	return 0, say.Error("the class list has no column “{column}” for grades (it has {columns}); to use a new column, first give it a header in the file", quoted(name), cmp.Or(say.Commas(k.describeColumns(k.offeredColumns())), say.Text("none")))
 }
 
 // headingWord matches a word, or a number with all its parts.
@@ -131,7 +130,7 @@ func (g *gradebook) takeFills(fills []table.Fill) (err error) {
 		chosen, _ := parseNumber(strings.ReplaceAll(text, ",", "."), ".") // Nobody types a thousands separator here.
 		switch {
 		case text != "" && (chosen <= 0 || chosen > pointsMax):
-			return say.Error("“{points}” is not a number of points (legal: above 0, up to {limit})", quoted(text), pointsMax)
+			return say.Error("the points cannot be “{points}”; expected a number above 0 and up to {limit}", quoted(text), pointsMax)
 		case text == "" && uses[a.column] > 1:
 			return say.Error("several challenges go into “{column}”, so choose the points of each", heading)
 		case text == "" && stated <= 0:

@@ -72,8 +72,8 @@ func TestNeitherAColumnNorItsPointsAreGuessed(t *testing.T) {
 		"what “Quiz” is worth":                {Column: "E"},
 		"no column “Name” for grades":         {Column: "Name", Points: "1"},
 		"choose D:D or F:F":                   {Column: "D", Points: "1"},
-		"a new column needs a heading":        {Column: "G", Points: "1"},
-		"“=1” is not a number of points":      {Column: "990", Points: "=1"},
+		"first give it a header":              {Column: "G", Points: "1"},
+		"the points cannot be “=1”":           {Column: "990", Points: "=1"},
 	} {
 		filled := filledIn(t, class, fill.Column, fill.Points).Filled
 		require.Contains(t, filled.Problem, want)

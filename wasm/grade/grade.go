@@ -184,7 +184,7 @@ func (s *challenges) judge(c *checked) say.Text {
 		row.Unknown, row.Script = true, sub.text
 		s.unknown++
 		if !s.hasOwn() {
-			return "Give your challenge first: this result needs it."
+			return "Grading this result needs your challenge. Press “Choose your challenge”, or pass -challenge to the command."
 		}
 		return "Unknown challenge: it is not one of those given."
 	case altered:

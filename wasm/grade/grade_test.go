@@ -162,7 +162,7 @@ func TestAnOfferedChallengeHasARowOnlyAfterAnotherIsChosen(t *testing.T) {
 	got, err := grade.Grade(in)
 	require.NoError(t, err)
 	require.Len(t, got.Offered, 1)
-	require.Equal(t, []string{"A|not counted|Give your challenge first: this result needs it."}, lines(got, "who", "solved", "note"))
+	require.Equal(t, []string{"A|not counted|Grading this result needs your challenge. Press “Choose your challenge”, or pass -challenge to the command."}, lines(got, "who", "solved", "note"))
 
 	in.Challenges = files("mine", homework(t, "12", "13"))
 	got, err = grade.Grade(in)

@@ -89,8 +89,7 @@ func (r *reader) note(about table.Topic, asks bool, text string) {
 func (r *reader) checkChoices() error {
 	for _, choice := range []string{r.NameColumn, r.IDColumn} {
 		if !r.chosen[choice] {
-			legal := cmp.Or(strings.Join(r.columns, ", "), say.Text("none"))
-			return say.Error("no sheet with results has the column “{column}” (legal: {columns})", clean(choice, nameLengthMax), legal)
+			return say.Error("no sheet with results has the column “{column}” (columns found: {columns})", clean(choice, nameLengthMax), cmp.Or(strings.Join(r.columns, ", "), say.Text("none")))
 		}
 	}
 	return nil

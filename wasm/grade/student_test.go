@@ -121,7 +121,7 @@ func TestColumnsAreNeverGuessedSilently(t *testing.T) {
 		require.Equal(t, row.asks, got.Notes[0].Asks, row.sheet)
 	}
 	_, err := grade.Grade(grade.Input{Results: files("a.csv", "Nafn,Link\nSam,"+address), Settings: table.Settings{NameColumn: "Name"}})
-	require.EqualError(t, err, "no sheet with results has the column “Name” (legal: Nafn)")
+	require.EqualError(t, err, "no sheet with results has the column “Name” (columns found: Nafn)")
 }
 
 func encoded(t testing.TB, encoding, text string) string {
@@ -152,7 +152,7 @@ func TestAnEncodingIsRightOrSaidToBeUncertain(t *testing.T) {
 		require.Equal(t, name, gradedWith(t, table.Settings{Encoding: encoding}, "a.csv", sheet("")).Rows[0].Who)
 	}
 	_, err := grade.Grade(grade.Input{Settings: table.Settings{Encoding: "chinese2"}})
-	require.ErrorContains(t, err, "chinese2 is not an encoding")
+	require.ErrorContains(t, err, "chinese2 is not a known encoding")
 }
 
 func TestNamesInAnArchiveMayHaveAnOldEncoding(t *testing.T) {

@@ -23,7 +23,7 @@ var errNoChallenge = say.Error("it is a script, but neither a challenge nor a re
 
 func parseSubmission(text string) (*submission, error) {
 	if len(text) > scriptBytesMax {
-		return nil, say.Error("it has {bytes} bytes (legal: up to {limit})", len(text), scriptBytesMax)
+		return nil, say.Error("it has {bytes} bytes, but the limit is {limit}", len(text), scriptBytesMax)
 	}
 	f, err := script.Parse(text)
 	if err != nil {

@@ -158,7 +158,7 @@ func (r *roster) ask(v evidence, why string) match {
 }
 
 func (r *roster) askAboutName(v evidence, student int, name string) match {
-	m := r.ask(v, say.Fill("It points to {student}, but has the name “{name}”, so choose whose it is.", r.nameOf(student), quoted(name)))
+	m := r.ask(v, say.Fill("It seems to come from {student}, but has the name “{name}”, so choose whose it is. If students worked together, choose each of them.", r.nameOf(student), quoted(name)))
 	m.others = union(m.others, r.closestTo(name))
 	m.isOpen = len(m.others) == 1
 	return m

@@ -65,7 +65,7 @@ func (t *teller) handlingPhrase(a *act) *Phrase {
 	case a.decision != nil && a.decision.Node == a.Node:
 		return PhraseOf(a.decision)
 	case a.Node == 0:
-		return fixed("No node changes")
+		return fixed("The nodes stay as they are")
 	case a.Peer != 0 && a.Peer != a.Node:
 		return fixed("{node} receives {sender}’s message", a.Node, a.Peer)
 	}

@@ -12,15 +12,15 @@ import (
 func TestConditionErrorsNameTheWrongToken(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		`(safe]`:            `unexpected "]"`,
-		`(safe ")"`:         `unexpected ")"`,
-		`safe and or safe`:  "subject is missing",
-		`S1.term = =`:       "value of S1.term is missing",
-		`(S1.term = )`:      "value of S1.term is missing",
+		`(safe]`:            `but found "]"`,
+		`(safe ")"`:         `but found ")"`,
+		`safe and or safe`:  `expected a subject such as S1.term, leader or safe, but found "or"`,
+		`S1.term = =`:       "the value to compare S1.term with is missing",
+		`(S1.term = )`:      "the value to compare S1.term with is missing",
 		`S1.term = S1.vote`: "S1.term cannot be compared with S1.vote",
-		`S1.log = [1)`:      `unexpected ")"`,
-		`S1.log = [1 "]"`:   `unexpected "]"`,
-		`S1.log = ["1"]`:    `unexpected "1"`,
+		`S1.log = [1)`:      `but found ")"`,
+		`S1.log = [1 "]"`:   `but found "]"`,
+		`S1.log = ["1"]`:    `but found "1"`,
 	} {
 		_, err := condition.Parse(text)
 		require.ErrorContains(t, err, want, text)

@@ -90,7 +90,7 @@ func (s *subject) name() string {
 
 func (s *subject) legalValues() string {
 	if s.kind == nameKind {
-		return strings.Join(s.names, ", ")
+		return syntax.Alternatives(s.names)
 	}
 	return legalValuesByKind[s.kind]
 }

@@ -93,11 +93,11 @@ const (
 // legalValuesByKind describes the values of each kind, for errors and help.
 var legalValuesByKind = [...]string{
 	numberKind: "a whole number",
-	nodeKind:   fmt.Sprintf("S1 to S%d, none", core.NodesMax),
-	boolKind:   "true, false",
+	nodeKind:   fmt.Sprintf("S1 to S%d or none", core.NodesMax),
+	boolKind:   "true or false",
 	nameKind:   "a name",
-	listKind:   "a list like [1 1 2]",
-	textKind:   `a word, text like "5 apples", none`,
+	listKind:   "a list such as [1 2 3]",
+	textKind:   `a word, quoted text such as "5 apples", or none`,
 	timeKind:   syntax.LegalTimes,
 }
 

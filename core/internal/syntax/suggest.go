@@ -8,36 +8,42 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// DescribeUnknown quotes an unknown name and adds a suggestion or, if no legal name is close, the list
-// of legal names.
+// DescribeUnknown quotes an unknown name, and adds a suggestion, the legal names, or where to find them if they are many.
 func DescribeUnknown(name string, legal []string) string {
 	if best, found := Nearest(name, legal); found {
 		return fmt.Sprintf("%q (did you mean %s?)", name, best)
 	}
-	return fmt.Sprintf("%q (legal: %s)", Clip(name), strings.Join(legal, ", "))
-}
-
-// WithSuggestion replaces an error about a word with a suggestion if a legal word is close.
-func WithSuggestion(err error, argument, word string, legal []string) error {
-	if best, found := Nearest(word, legal); found {
-		return fmt.Errorf("%s %q (did you mean %s?)", argument, word, best)
+	if len(legal) > 15 {
+		return fmt.Sprintf(`%q; see "The script language" in the manual for the full list`, Clip(name))
 	}
-	return err
+	return fmt.Sprintf("%q; expected %s", Clip(name), Alternatives(legal))
 }
 
-// Nearest returns the legal name closest to a misspelled one, or false if none is close. It ignores
-// case.
+// Alternatives joins one or more words as "a, b or c". Unlike say.Alternatives, it is always English, like the parser's errors.
+func Alternatives(words []string) string {
+	return strings.TrimPrefix(strings.Join(words[:len(words)-1], ", ")+" or "+words[len(words)-1], " or ")
+}
+
+// WithSuggestion rewords an error about a single word that is not one of the legal ones. The result wraps err.
+func WithSuggestion(err error, argument, word string, legal []string) error {
+	if len(legal) == 0 || slices.Contains(legal, word) || strings.Contains(word, ",") {
+		return err
+	}
+	return fmt.Errorf("the option %s cannot be %s%.0w", argument, DescribeUnknown(word, legal), err)
+}
+
+// Nearest returns the legal name that a misspelled or unfinished one stands for, or false if there is none. It ignores
+// case. A misspelling has at most two edits, which must change less than half of either word.
 func Nearest(name string, legal []string) (string, bool) {
-	const distanceMax = 2 // the largest edit distance that counts as close
-	best, bestDistance := "", distanceMax+1
+	best, bestDistance := "", 3
 	for _, l := range legal {
-		if d := editDistance(strings.ToLower(name), strings.ToLower(l)); d < bestDistance {
+		if d := editDistance(strings.ToLower(name), strings.ToLower(l)); d < bestDistance && 2*d < min(len(name), len(l)) {
 			best, bestDistance = l, d
 		}
 	}
-	// An unfinished word is more likely than two typos: "camp" means campaign, not card.
+	// An unfinished word of three letters or more is more likely than two typos.
 	completed := slices.IndexFunc(legal, func(l string) bool { return strings.HasPrefix(l, name) })
-	if bestDistance == distanceMax && completed >= 0 && !strings.HasPrefix(best, name) {
+	if bestDistance >= 2 && len(name) >= 3 && completed >= 0 && !strings.HasPrefix(best, name) {
 		return legal[completed], true
 	}
 	return best, best != ""

@@ -37,3 +37,16 @@ func TestNearest(t *testing.T) {
 	_, found = Nearest("wxyz", legal)
 	require.False(t, found)
 }
+
+func TestAGuessChangesLessThanHalfOfAWord(t *testing.T) {
+	t.Parallel()
+	legal := []string{"wait", "up", "role", "commit", "card", "campaign", "wipe-disk"}
+	for name, want := range map[string]string{
+		"write": "", "x": "", "room": "", "": "", "c": "",
+		"rol": "role", "comit": "commit", "cmapiagn": "campaign", "UP": "up", "camp": "campaign", "wipe": "wipe-disk",
+	} {
+		best, found := Nearest(name, legal)
+		require.Equal(t, want, best, name)
+		require.Equal(t, want != "", found, name)
+	}
+}

@@ -15,7 +15,7 @@ var timeUnits = []struct {
 }{{"us", 0}, {"ms", 3}, {"s", 6}}
 
 // LegalTimes describes what ParseTime accepts, for errors.
-const LegalTimes = "a time like 500ms, 1.5s or 250us"
+const LegalTimes = "a time such as 500ms, 1.5s or 250us"
 
 // ParseTime parses a decimal number with a unit. The result must be a whole
 // number of microseconds. It accepts everything that core.Time.String returns.

@@ -10,10 +10,9 @@ import (
 
 // Token is a word, a quoted text, an operator or a bracket in a condition.
 type Token struct {
-	Kind  TokenKind
-	Text  string // the token's text; if it is Quoted, without the quotes
-	Start int    // the offset of the token's first byte
-	End   int    // the offset after the token's last byte
+	Kind TokenKind
+	Text string // the token's text; if it is Quoted, without the quotes
+	End  int    // the offset after the token's last byte
 }
 
 // Is reports whether the token has this kind and text.
@@ -46,20 +45,20 @@ func Tokenise(text string) ([]Token, error) {
 			at += size
 			continue
 		case strings.ContainsRune(brackets, r):
-			tokens = append(tokens, Token{Bracket, rest[:size], at, at + size})
+			tokens = append(tokens, Token{Bracket, rest[:size], at + size})
 			at += size
 		case strings.ContainsRune(TypographicQuotes, r):
-			return nil, fmt.Errorf("column %d: %c (U+%04X) must be a plain \"", Column(text, at), r, r)
+			return nil, fmt.Errorf("replace %c (U+%04X) with a plain \"", r, r)
 		case r == '"':
 			quoted, err := strconv.QuotedPrefix(rest)
 			if err != nil {
-				return nil, fmt.Errorf("column %d: %q is not quoted text (legal: text like \"5 apples\")", Column(text, at), Clip(rest))
+				return nil, fmt.Errorf(`%q has no closing quote, or an invalid escape; write text like "5 apples"`, Clip(rest))
 			}
 			inner, err := strconv.Unquote(quoted)
 			if err != nil {
 				panic("invariant: a quoted prefix is quoted: " + err.Error())
 			}
-			tokens = append(tokens, Token{Quoted, inner, at, at + len(quoted)})
+			tokens = append(tokens, Token{Quoted, inner, at + len(quoted)})
 			at += len(quoted)
 		default:
 			kind, ends := Word, func(r rune) bool {
@@ -72,12 +71,9 @@ func Tokenise(text string) ([]Token, error) {
 			if end := strings.IndexFunc(rest, ends); end >= 0 {
 				word = rest[:end]
 			}
-			tokens = append(tokens, Token{kind, word, at, at + len(word)})
+			tokens = append(tokens, Token{kind, word, at + len(word)})
 			at += len(word)
 		}
 	}
-	return append(tokens, Token{End, "", len(text), len(text)}), nil
+	return append(tokens, Token{End, "", len(text)}), nil
 }
-
-// Column converts an offset into a column, in characters from 1.
-func Column(text string, at int) int { return utf8.RuneCountInString(text[:at]) + 1 }

@@ -114,7 +114,7 @@ func TestNoOtherAnswerIsRight(t *testing.T) {
 				}
 				require.Equal(t, 1, strings.Count(l.Text, answers(l.Text, c.Line)), l.Name)
 				changed := strings.Replace(l.Text, answers(l.Text, c.Line), other.String()+"\n", 1)
-				require.Contains(t, strings.Join(mistakes(t, changed), "\n"), fmt.Sprintf("the right answer %q", choice.Text), "%s, line %d", l.Name, c.Line)
+				require.Contains(t, strings.Join(mistakes(t, changed), "\n"), fmt.Sprintf("the answer %q is marked with +", choice.Text), "%s, line %d", l.Name, c.Line)
 			}
 		}
 	}

@@ -37,9 +37,9 @@ func TestEveryOptionOfATryIsPlayed(t *testing.T) {
 	text := lessonText(t, "two-copies")
 	for _, row := range []struct{ old, new, want string }{
 		{"Repair the link | every.value(x) = 7", "Repair the link | every.value(x) = 6", `option "Repair the link": `},
-		{"Repair the link | every.value(x) = 7 and leader = S1", "Repair the link", "it has no condition"},
+		{"Repair the link | every.value(x) = 7 and leader = S1", "Repair the link", "has no condition"},
 		{"store x = 7", "store x = 8", `"8" is not checked`},
-		{"expect leader = S1 and up = 2\n", "expect leader = S1 and up = 2\ntry Who?\n  - a | up = 1\n    crash 1\n    why So.\n  - b | up = 1\n    crash 2\n    why So.\n", "add a text after it"},
+		{"expect leader = S1 and up = 2\n", "expect leader = S1 and up = 2\ntry Who?\n  - a | up = 1\n    crash 1\n    why So.\n  - b | up = 1\n    crash 2\n    why So.\n", "add a say after it"},
 		{"    crash 2\n    run for 500ms", "    restart 2", "restart 2: "},
 	} {
 		require.Contains(t, text, row.old)

@@ -37,7 +37,7 @@ func lessonTable() string {
 	for _, l := range web.Lessons() {
 		if l.Chapter != chapter {
 			chapter = l.Chapter
-			fmt.Fprintf(&list, "\n### %s\n\n| | lesson | min | afterwards, your students can |\n|---|---|---|---|\n", chapter)
+			fmt.Fprintf(&list, "\n### %s\n\n| | Lesson | Minutes | Afterwards, students can |\n|---|---|---|---|\n", chapter)
 		}
 		star := ""
 		if l.IsShort {

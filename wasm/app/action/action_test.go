@@ -54,5 +54,5 @@ func TestInvalidArgumentsAreRefused(t *testing.T) {
 	_, err := action.ParseNode("S1")
 	require.Equal(t, action.FieldError("node", `"S1" is not a node`), err)
 	_, err = action.ParseAssignments("a=1 b")
-	require.Equal(t, action.FieldError("b", `"b" (legal: name=value)`), err)
+	require.Equal(t, action.FieldError("b", `expected name=value, with no spaces around the equals sign, but got "b"`), err)
 }

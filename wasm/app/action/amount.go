@@ -41,7 +41,10 @@ func ParseAmount[T ~int | ~int64](v Values, field string, units Units, least, mo
 		return T(amount), nil
 	}
 	format := func(t T) string { return strconv.FormatFloat(float64(t)/units[""], 'f', -1, 64) }
-	return 0, FieldError(field, "{value} (legal: {least} to {most})", Quote(text), format(least), format(most))
+	if units[""] == 1 {
+		return 0, FieldError(field, "expected a whole number from {least} to {most}, but got {value}", format(least), format(most), Quote(text))
+	}
+	return 0, FieldError(field, "expected a number from {least} to {most} (use a point for decimals), but got {value}", format(least), format(most), Quote(text))
 }
 
 // TimedCommand is like Command, for a form with a time in one field. The time needs its unit, since 100 could mean ms or s.
@@ -49,7 +52,7 @@ func TimedCommand(verb, field string) func(Values) ([]script.Action, error) {
 	return func(v Values) ([]script.Action, error) {
 		t, err := ParseAmount(v, field, TimeUnits(0), 1, core.TimeMax)
 		if err != nil {
-			return nil, FieldError(field, "{value} (legal: a time above 0 with its unit, such as 500 ms or 10 s)", Quote(v[field]))
+			return nil, FieldError(field, "expected a time above 0 with its unit, such as 500 ms or 10 s, but got {value}", Quote(v[field]))
 		}
 		return NewCommand(verb, v.With(field, t.String()))
 	}

@@ -9,6 +9,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/core/script"
 )
 
 // Field is an argument of an action.
@@ -108,19 +109,23 @@ func FieldError(field string, template say.Text, values ...any) error {
 }
 
 // errorClasses are the engine's sentinel errors. A form leaves out their text, and shows only the details that follow it.
-var errorClasses = []error{core.ErrMalformed, core.ErrOutOfRange, core.ErrConfig, core.ErrLimit, core.ErrNothingNew, core.ErrNothingPending, core.ErrNoSuchNode}
+var errorClasses = []error{core.ErrMalformed, core.ErrOutOfRange, core.ErrConfig, core.ErrLimit, core.ErrNothingNew, core.ErrNothingPending}
 
 // Reason returns the text of an error for a form: without the command that was refused, and without the engine's class of error.
 func Reason(err error) string {
 	if about, is := errors.AsType[core.ArgumentError](err); is {
 		err = about.Err
 	}
+	if _, why, _ := strings.Cut(err.Error(), ": "); errors.Is(err, script.ErrExpectation) { // Only the form “Run until” has one.
+		return say.Fill("it didn’t become true, so the run hasn’t moved. At the end of the attempt: {reason}", why)
+	}
+	text := err.Error()
 	for _, class := range errorClasses {
-		if _, details, found := strings.Cut(err.Error(), class.Error()+": "); found && errors.Is(err, class) {
-			return details
+		if _, details, found := strings.Cut(text, class.Error()+": "); found && errors.Is(err, class) {
+			text = details
 		}
 	}
-	return err.Error()
+	return say.Edit(text, strings.NewReplacer("legal: ", "expected ").Replace) // The engine must keep its wording, because scripts state it.
 }
 
 // Quote puts what the user typed in quotation marks, for a FieldError.
@@ -142,7 +147,7 @@ func FixedOptions(pairs ...string) func() []Option {
 func ConditionField(example string) Field {
 	return Field{
 		Name: "condition", Label: "Condition", Default: Fixed(example),
-		Hint: "As in scripts: S2.role = leader and every.commit >= 3. The last word completes as you type.",
+		Hint: "For example, “S1.value(x) = 5” or “S2.role = leader and every.commit >= 3”. The last word completes as you type.",
 	}
 }
 
@@ -161,7 +166,7 @@ func ParseAssignments(text string) (Values, error) {
 	for _, word := range strings.Fields(text) {
 		name, value, found := strings.Cut(strings.TrimSuffix(word, ","), "=")
 		if !found {
-			return nil, FieldError(word, "{value} (legal: name=value)", Quote(word))
+			return nil, FieldError(word, "expected name=value, with no spaces around the equals sign, but got {value}", Quote(word))
 		}
 		v[name] = value
 	}

@@ -52,9 +52,9 @@ func (m *Model) memberActions() []action.Action {
 				{Name: "changes", Label: "Changes", Required: true, Default: m.replacement, Hint: "v adds a voter, l a learner, r removes: r1 v4. New nodes are started"},
 				{
 					Name:    "transition",
-					Label:   "The joint configuration",
+					Label:   "Use a joint configuration",
 					Kind:    action.SelectField,
-					Options: action.FixedOptions("auto", say.Text("only if it is needed, and ends by itself"), "implicit", say.Text("ends by itself"), "explicit", say.Text("stays until somebody asks to leave it")),
+					Options: action.FixedOptions("auto", say.Text("only if needed, and leave it automatically"), "implicit", say.Text("always, and leave it automatically"), "explicit", say.Text("always, and leave it only on request")),
 				},
 			},
 			Commands: m.changeMembers,
@@ -83,7 +83,7 @@ func (m *Model) changeMembers(v action.Values) ([]script.Action, error) {
 	changes := splitList(strings.ToLower(v["changes"]))
 	commands, err := action.NewCommand("propose-conf-change", v.With("changes", strings.Join(changes, " ")))
 	if err != nil || len(changes) == 0 {
-		return nil, action.FieldError("changes", "{value} (legal: v, l or r with a node from 1 to {limit}, such as r1 v4)", action.Quote(v["changes"]), core.NodesMax)
+		return nil, action.FieldError("changes", "expected v, l or r followed by a node number from 1 to {limit}, such as r1 v4, but got {value}", core.NodesMax, action.Quote(v["changes"]))
 	}
 	existing := len(m.session.Frame.Nodes)
 	needed := existing

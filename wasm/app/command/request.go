@@ -21,7 +21,7 @@ func parseRequest(text string) (string, error) {
 	}
 	command, ok := parseShortForm(rest)
 	if ok && command.Verb == fsm.Append && command.Value[0] == '+' {
-		return "", say.Error("Values are text: x=5 sets, x+a appends.")
+		return "", say.Error("Values are text, so you can’t calculate with them. Write x=5 to set x, or x+a to append to it.")
 	}
 	request := session + command.String()
 	isValid := ok && view.CheckRequest(request) == nil

@@ -158,9 +158,9 @@ func TestDiskActionsSayWhetherHeartbeatsWait(t *testing.T) {
 	t.Parallel()
 	m := after(oneDown, "restart 3 async-storage-writes=true")(t)
 	for _, row := range []struct{ node, want string }{
-		{"all", "only on the nodes with synchronous writes"},
-		{"1", "here wait for the disk, as etcd’s do"},
-		{"3", "Unlike etcd’s, heartbeats here don’t wait"},
+		{"all", "Only a leader with synchronous writes"},
+		{"1", "As in etcd, a leader sends no heartbeats"},
+		{"3", "Here a leader keeps sending heartbeats"},
 	} {
 		shown := fill(t, m, action.SetDiskSpeed, "node", row.node)
 		require.Contains(t, m.Dialogs.Current.Action.Fields[1].CurrentHint(shown), row.want)
@@ -207,10 +207,13 @@ func TestFormsExplainARefusal(t *testing.T) {
 		field, text, want string
 	}{
 		{action.SetLinkQuality, "latency-min", "100", "Longest latency, in ms: this cannot be less than the shortest latency, 100 ms"},
-		{action.SetClockSpeed, "speed", "50 ms", `Speed: "50 ms" (legal: 1 to 1000)`},
-		{action.SetFaults, "count", "1.5", `Add clients: "1.5" (legal: 0 to `},
-		{action.RunFor, "time", "100", `Virtual time: "100" (legal: a time above 0 with its unit`},
-		{action.ChangeMembers, "changes", ",", `Changes: "," (legal: v, l or r`},
+		{action.SetClockSpeed, "speed", "50 ms", `Speed: expected a percentage from 1% to 1000%, such as 50% for half speed, but got "50 ms"`},
+		{action.SetLinkQuality, "loss", "0,5", `Messages lost, in %: expected a number from 0 to 100 (use a point for decimals), but got "0,5"`},
+		{action.Partition, "group", "1 | 9", "Groups: no such node: S9 (expected S1 to S3)"},
+		{action.RunUntil, "condition", "term = 99", "Condition: it didn’t become true, so the run hasn’t moved. At the end of the attempt: term is "},
+		{action.SetFaults, "count", "1.5", "Add clients: expected a whole number from 0 to "},
+		{action.RunFor, "time", "100", "Virtual time: expected a time above 0 with its unit"},
+		{action.ChangeMembers, "changes", ",", "Changes: expected v, l or r"},
 		{action.CutLink, "to", "2", "S1"},
 	} {
 		m := after(pagetest.Leading, "cut 1 2")(t)
@@ -218,4 +221,28 @@ func TestFormsExplainARefusal(t *testing.T) {
 		require.Error(t, m.Update(app.Submit{}))
 		require.True(t, strings.HasPrefix(m.Dialogs.Current.Error, row.want), m.Dialogs.Current.Error)
 	}
+}
+
+func TestRunUntilSaysThatItsConditionIsAlreadyTrue(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Leading(t)
+	set(t, m, action.RunUntil, "condition", "leader = S1")
+	require.Equal(t, "The condition is already true.", m.Notices.Output)
+}
+
+func TestRestartAdvisesALongestTimeoutThatWorks(t *testing.T) {
+	t.Parallel()
+	m := oneDown(t)
+	fill(t, m, action.RestartWithOptions, "options", "election-tick=500")
+	require.Error(t, m.Update(app.Submit{}))
+	require.Regexp(t, "^Options: .* add election-tick-top=999$", m.Dialogs.Current.Error)
+	pagetest.Send(t, m, app.Input{Field: "options", Text: "election-tick=500 election-tick-top=999"})
+	require.NoError(t, m.Update(app.Submit{}))
+}
+
+func TestARefusedWriteDoesNotQuoteItsCommand(t *testing.T) {
+	t.Parallel()
+	m := after(pagetest.Leading, "pause 1")(t)
+	require.ErrorIs(t, m.Update(app.Act{ID: action.Propose}), core.ErrNodePaused)
+	require.Equal(t, "node is paused: S1", m.Notices.Error)
 }

@@ -104,8 +104,8 @@ func TestPaletteRunsCommands(t *testing.T) {
 	for _, row := range []struct{ text, want string }{
 		{"crash 2", "S2"},
 		{"crash 9", "S9"},
-		{"camapign 1", `unknown verb "camapign" (did you mean campaign?)`},
-		{"campaign x", `node "x"`},
+		{"camapign 1", `unknown command "camapign" (did you mean campaign?)`},
+		{"campaign x", `expected a node such as 1 or S1, but found "x"`},
 	} {
 		pagetest.Press(t, m, action.OpenPalette)
 		pagetest.TypeQuery(t, m, row.text)

@@ -40,7 +40,7 @@ func errDamaged() error {
 func Wrap(saved []byte) (string, error) {
 	text := script.RunLink(saved)
 	if len(text) > script.LinkLengthMax {
-		return "", say.Error("{failure} ({length} characters, legal: {limit})", ErrRunTooLong, len(text), script.LinkLengthMax)
+		return "", say.Error("{failure} (it needs {length} characters, and the limit is {limit})", ErrRunTooLong, len(text), script.LinkLengthMax)
 	}
 	return text, nil
 }
@@ -82,7 +82,7 @@ func View(fragment string) string {
 // checkLength returns an error if a fragment is longer than readLengthMax.
 func checkLength(fragment string) error {
 	if len(fragment) > readLengthMax {
-		return say.Error("{failure}: it has {length} characters (legal: up to {limit})", ErrBroken, len(fragment), readLengthMax)
+		return say.Error("{failure}: it has {length} characters, but the limit is {limit}", ErrBroken, len(fragment), readLengthMax)
 	}
 	return nil
 }

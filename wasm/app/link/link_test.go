@@ -30,7 +30,7 @@ func TestUnwrapRepairsWhatItCanAndSaysWhatIsWrong(t *testing.T) {
 		"a lone per cent sign": {"run2.4.%YWJj", ""},
 		"a full stop inside":   {"run2.4.YW.Jj", ""},
 		"the longest":          {padded(100_000), ""},
-		"too long":             {padded(100_001), "this link cannot be opened: it has 100001 characters (legal: up to 100000)"},
+		"too long":             {padded(100_001), "this link cannot be opened: it has 100001 characters, but the limit is 100000"},
 		"another version":      {"run3.4.YWJj", "this link cannot be opened: it was made by another version of Glassraft"},
 		"no length":            {"run2.x.YWJj", damaged},
 		"not base64":           {"run2.1.Y", damaged},
@@ -63,5 +63,5 @@ func TestLinksHaveExactLimits(t *testing.T) {
 	_, err = link.WrapLesson(longest + "a")
 	require.ErrorIs(t, err, link.ErrLessonTooLong)
 	_, _, err = link.UnwrapLesson(packed.At(1) + strings.Repeat(" ", 100_000))
-	require.ErrorContains(t, err, "(legal: up to 100000)")
+	require.ErrorContains(t, err, "the limit is 100000")
 }

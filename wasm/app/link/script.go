@@ -30,7 +30,7 @@ var ErrContentTooLong = fmt.Errorf("%w", ErrBroken)
 // returns tooLong if the text does not fit into a link.
 func packScript(text string, tooLong error) (string, error) {
 	if len(text) > scriptBytesMax {
-		return "", say.Error("{failure} ({length} bytes, legal: {limit})", tooLong, len(text), scriptBytesMax)
+		return "", say.Error("{failure} (it has {length} bytes, and the limit is {limit})", tooLong, len(text), scriptBytesMax)
 	}
 	out := bytes.NewBuffer(binary.BigEndian.AppendUint32(nil, crc32.ChecksumIEEE([]byte(text))))
 	w, _ := flate.NewWriter(out, flate.BestCompression) // no errors: the level is valid, and a buffer accepts every write
@@ -38,7 +38,7 @@ func packScript(text string, tooLong error) (string, error) {
 	_ = w.Close()
 	packed := script.LinkData(out.Bytes())
 	if len(packed) > script.LinkLengthMax {
-		return "", say.Error("{failure} ({length} characters, legal: {limit})", tooLong, len(packed), script.LinkLengthMax)
+		return "", say.Error("{failure} (it needs {length} characters, and the limit is {limit})", tooLong, len(packed), script.LinkLengthMax)
 	}
 	return packed, nil
 }

@@ -149,7 +149,7 @@ func (m *Model) Actions() []action.Action {
 			NeedsRun: true,
 		},
 		{
-			ID: action.FindShortest, Label: "The shortest way here", Help: "Leave out everything that is not necessary for this event",
+			ID: action.FindShortest, Label: "The shortest way here", Help: "Shorten the run by removing the events that aren’t needed to get here",
 			Enabled:  func() bool { return m.session.Frame.Event > 0 },
 			Do:       action.Simple(func() { m.start(m.Simplify(m.autosave.Bytes())) }),
 			NeedsRun: true,

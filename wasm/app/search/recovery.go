@@ -90,7 +90,7 @@ func describeFuture(r recovery.Report) []string {
 		sentences = append(sentences, say.Fill("{nodes} stayed out of reach.", english.List(r.OutOfReach)))
 	}
 	if r.Winner == 0 {
-		return append(sentences, say.Text("No new leader took over by itself."))
+		return append(sentences, say.Text("There was no change of leader while the check waited."))
 	}
 	return append(sentences, say.Fill("{node} won the next election.", r.Winner))
 }

@@ -123,7 +123,7 @@ func TestHostileLinksToLessonsAreRefused(t *testing.T) {
 		{"cut short", good[:len(good)-9], "it has been cut short ("},
 		{"a letter changed", string(changed), "it was damaged on its way"},
 		{"a script behind our word", "lesson1.<img src=x onerror=alert(1)>", "it was damaged on its way"},
-		{"oversize", "lesson1.1.200000." + strings.Repeat("A", 200_000), "it has 200017 characters (legal: up to 100000)"},
+		{"oversize", "lesson1.1.200000." + strings.Repeat("A", 200_000), "it has 200017 characters, but the limit is 100000"},
 		{"no script", lessonLink(t, "<script>alert(1)</script>", 1), "this release of Glassraft cannot read its lesson"},
 		{"no cluster", lessonLink(t, "glassraft 1\nconfig election-tick=-1\nsay A\n", 1), "this release of Glassraft cannot read its lesson"},
 		{"no lesson", lessonLink(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\n", 1), "it holds no lesson"},

@@ -127,7 +127,7 @@ func TestHostileLinksAreRefused(t *testing.T) {
 		{"a script behind our word", "run1.<img src=x onerror=alert(1)>", "it was damaged on its way"},
 		{"a script as a run", bytesLink([]byte("<script>alert(1)</script>")), "it was damaged on its way"},
 		{"a script as an event", scriptLink(begin + "<script>alert(1)</script>\n"), "it was damaged on its way"},
-		{"oversize", "run1.200000." + strings.Repeat("A", 200_000), "it has 200012 characters (legal: up to 100000)"},
+		{"oversize", "run1.200000." + strings.Repeat("A", 200_000), "it has 200012 characters, but the limit is 100000"},
 		{"an encoding without end", "run1.4." + strings.Repeat("%25", 20_000), "it has been cut short"},
 		{"a bomb", scriptLink(strings.Repeat("\n", 1<<20)), "its run would take too long to do again"},
 		{"too many nodes", scriptLink("config seed=1\nadd-nodes 1000000\n"), "it was damaged on its way"},

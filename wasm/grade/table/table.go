@@ -7,8 +7,8 @@ import (
 )
 
 // Caution says what the table is good for.
-const Caution say.Text = "This suits homework, not exams: solutions can be copied or searched for, " +
-	"the right reason is in the challenge's file, and nobody has verified the names."
+const Caution say.Text = "Use this for homework, not exams. Students can copy a solution, have a program search for one, " +
+	"or look up the answer to a multiple-choice question in the challenge's file. The names that they type aren't verified."
 
 // Headings are the names of a row's cells.
 //

@@ -18,7 +18,7 @@ func (p Program) printHelp(w io.Writer) {
 	for _, s := range p.Subcommands {
 		fmt.Fprintf(w, "  %-10s %s\n", s.Name, s.Summary)
 	}
-	fmt.Fprint(w, "\nglassraft help SUBCOMMAND shows examples and flags. The page has the manual, under Menu > Manual.\n")
+	fmt.Fprint(w, "\nglassraft help SUBCOMMAND shows examples and flags. The manual is in the web app: Menu > Manual.\n")
 }
 
 func (s Subcommand) printUsage(w io.Writer, flags *flag.FlagSet) {

@@ -18,10 +18,10 @@ type exhaustiveFlags struct {
 }
 
 func (x *exhaustiveFlags) register(flags *flag.FlagSet) {
-	flags.IntVar(&x.depth, "depth", 0, "instead of random runs, try every order of up to this `number` of events, and visit equal states once")
-	flags.IntVar(&x.world.Campaigns, "campaigns", 1, "with -depth: highest `number` of elections that each node starts")
-	flags.IntVar(&x.world.Proposals, "proposals", 1, "with -depth: highest `number` of writes")
-	flags.IntVar(&x.world.Crashes, "crashes", 0, "with -depth: highest `number` of crashes")
+	flags.IntVar(&x.depth, "depth", 0, "instead of random runs, try every order of up to this `number` of events, skipping states that were already visited")
+	flags.IntVar(&x.world.Campaigns, "campaigns", 1, "with -depth: maximum `number` of elections that each node starts")
+	flags.IntVar(&x.world.Proposals, "proposals", 1, "with -depth: maximum `number` of writes")
+	flags.IntVar(&x.world.Crashes, "crashes", 0, "with -depth: maximum `number` of crashes")
 }
 
 // explore does the exhaustive search and prints the shortest run in which the condition holds.

@@ -25,10 +25,10 @@ var Subcommand = cli.Subcommand{
 	Summary:   "look for a run in which a condition holds, and print the run as a script",
 	Examples: []cli.Example{
 		{Command: "find 'leaders = 2'", Description: "find a run with two leaders at once"},
-		{Command: "find -config 'break=vote-not-persisted' 'not safe'", Description: "see what harm a mistake of the driver does"},
+		{Command: "find -config 'break=vote-not-persisted' 'not safe'", Description: "inject a bug into the driver, and find a run in which it violates safety"},
 		{Command: "find -from first-election 'term = 3'", Description: "continue from the end of a lesson or a script"},
 		{Command: "find -challenge elect-s1", Description: "find the shortest solution of a challenge"},
-		{Command: "find -runs 100 -shard 0/2 -save a.ndjson 'not safe'", Description: "do half of the runs here; -merge combines the saved files"},
+		{Command: "find -runs 100 -shard 0/2 -save a.ndjson 'not safe'", Description: "do half of the runs on this machine; -merge combines the saved files"},
 	},
 	FlagGroups: []cli.FlagGroup{
 		{Title: "The cluster", Names: []string{"config", "from", "nodes", "clients"}},
@@ -43,21 +43,21 @@ var Subcommand = cli.Subcommand{
 
 // findDetails is printed below the flags in the help of find.
 const findDetails = `
-CONDITION is one that expect and run until take; play -language conditions lists what it can be about. The run that
-find prints is a script for play and for the page, with the condition at its end. With several conditions, find
-looks for a run for each.
+CONDITION has the same syntax as in the script commands "expect" and "run until". For the reference, run
+"glassraft play -language conditions". find prints the run as a script that ends by checking the condition. You can play it
+with glassraft play or in the web app. If you give several conditions, find looks for a separate run for each.
 
-With -challenge, find takes no condition. It tries every sequence of the challenge's moves, and prints a shortest
-solution, or says how far it got and whether that was everything.
+With -challenge, find takes no condition. It tries every sequence of the challenge's moves and prints a shortest solution.
+If it finds none, it says how far it got and whether the search was exhaustive.
 
-Each run draws its own nodes and options, except for those that you set. If a condition never held, find says how
-deep the runs went.
+Each run picks its nodes and options at random. Anything that you set stays fixed, so -nodes 3 starts every run with three
+nodes. If a condition never holds, find prints which situations the runs covered.
 
-The runs are numbered, and each is always the same, whatever the number of cores, machines and interruptions. If a
-check was off or undecided in some runs, a note says so.
+The runs are numbered, and a run with a given number is always the same, however many cores or machines you use and even if
+you interrupt the search. If a safety check was turned off or inconclusive in some runs, find prints a note.
 
-Exit status: like a test, and unlike grep, find fails if it finds something. 0 if no run was found, 1 if one was
-found, 2 if the command line or a file cannot be understood or the search failed, 130 after an interrupt.
+Exit status: like a test, and unlike grep, find fails if it finds something. The status is 0 if no run was found, 1 if one was
+found, 2 if the command line or a file is invalid or the search failed, and 130 after an interrupt.
 `
 
 // Upper limits of the flags -runs, -cores and -shard. They are far above any practical value.
@@ -88,25 +88,25 @@ func prepareFind(flags *flag.FlagSet) cli.RunFunc {
 	usual := find.Usual()
 	f := &findCommand{stdin: os.Stdin, world: usual}
 	flags.IntVar(&f.search.Runs, "runs", 5000, "`number` of runs")
-	flags.IntVar(&f.world.Events, "events", usual.Events, "`number` of events in each run; unless you set it, a run that reaches something new gets up to twice as many")
+	flags.IntVar(&f.world.Events, "events", usual.Events, "`number` of events in each run; if you omit this flag, a run that keeps reaching new situations can get up to twice as many")
 	flags.IntVar(&f.world.Nodes, "nodes", usual.Nodes, "`number` of nodes")
 	flags.Lookup("nodes").DefValue = "3 to 5, or 3 with -plain or -depth"
 	flags.IntVar(&f.world.Clients, "clients", usual.Clients, "`number` of clients")
-	flags.Func("weather", "how often nodes crash and the network fails, like hostility in a script; each run draws one of these `levels` (default calm,lossy,rough,cruel)", f.setWeather)
-	flags.Func("surprises", "a surprise is a rare event, such as a membership change or a torn write. Each run draws one of these `numbers`: with 20, one event in 20 is a surprise, and with 0 none is (default 0,100,20,5)", f.setSurprises)
+	flags.Func("weather", "how often nodes crash and the network fails, like hostility in a script; each run picks one of these `levels` at random (default calm,lossy,rough,cruel)", f.setWeather)
+	flags.Func("surprises", "how often rare events happen, such as membership changes and torn writes. Each run picks one of these `numbers` at random: 20 means one event in 20, and 0 means never (default 0,100,20,5)", f.setSurprises)
 	flags.StringVar(&f.config, "config", "", "`options` of the cluster, as in the config line of a script: 'prevote=true break=hard-state-first'")
 	flags.StringVar(&f.from, "from", "", "continue all runs from the end of this `file`: a script, a saved run or the name of a lesson; - reads standard input")
-	flags.BoolVar(&f.knownFaults, "known-faults", false, "steer most runs towards the library's known faults, and report them as findings. By default, a run that hits one is skipped with a note; the manual lists the exceptions")
+	flags.BoolVar(&f.knownFaults, "known-faults", false, "steer most runs towards etcd/raft's known bugs, and report them. By default, a run that hits one is skipped with a note; the manual lists the exceptions")
 	flags.BoolVar(&f.plain, "plain", false, "give all runs the same nodes and options, inject faults only at random, and don't check each step against Raft's rules")
-	flags.BoolVar(&f.search.Shortest, "shortest", false, "do all runs, and take the shortest for each condition instead of the first")
-	flags.IntVar(&f.search.Workers, "cores", 0, "highest `number` of cores to use (default all)")
+	flags.BoolVar(&f.search.Shortest, "shortest", false, "do all runs, and print the shortest match for each condition instead of the first")
+	flags.IntVar(&f.search.Workers, "cores", 0, "maximum `number` of cores to use (default all)")
 	flags.Func("shard", "split the runs between n machines and do only part `i/n`; for three machines, the parts are 0/3, 1/3 and 2/3", f.setShard)
 	flags.StringVar(&f.saveFile, "save", "", "save the results in a `file`, every few seconds and at the end")
-	flags.BoolVar(&f.resume, "resume", false, "continue from the file that -save names")
-	flags.StringVar(&f.pageAddress, "page", "http://127.0.0.1:8080/", "`address` of the page, for the links to the run and to known faults")
+	flags.BoolVar(&f.resume, "resume", false, "continue an interrupted search from the file given with -save")
+	flags.StringVar(&f.pageAddress, "page", "http://127.0.0.1:8080/", "`URL` of the web app, used in the links to the run and to known bugs")
 	f.exhaustive.register(flags)
-	challenge := flags.String("challenge", "", "solve the challenge in this `file`, or the one of the course with this name; -depth then limits the moves")
-	merge := flags.Bool("merge", false, "merge saved results, which are the arguments; run nothing")
+	challenge := flags.String("challenge", "", "solve the challenge in this `file`, or the built-in challenge with this name; -depth then limits the number of moves")
+	merge := flags.Bool("merge", false, "instead of searching, merge the files of saved results that you pass as arguments")
 	return func(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		f.stdout, f.stderr = stdout, stderr
 		switch {
@@ -190,10 +190,10 @@ func (f *findCommand) setShard(text string) error {
 	shard, err1 := strconv.ParseUint(i, 10, 31)
 	shards, err2 := strconv.ParseUint(n, 10, 31)
 	if !found || err1 != nil || err2 != nil || shard >= shards {
-		return fmt.Errorf("%q (legal: 0/n to n-1/n for n shards)", text)
+		return fmt.Errorf("%q is not a shard (expected i/n with i from 0 to n-1, such as 0/3)", text)
 	}
 	if shards > shardsMax {
-		return fmt.Errorf("%d shards (legal: up to %d)", shards, shardsMax)
+		return fmt.Errorf("%d shards are too many (expected at most %d)", shards, shardsMax)
 	}
 	f.search.Shard, f.search.Shards = int(shard), int(shards)
 	return nil

@@ -32,6 +32,21 @@ func TestFindPrintsAScriptThatHolds(t *testing.T) {
 	require.Contains(t, string(page), "\n```glassraft\n"+out+"```\n", "the page shows the same search")
 }
 
+func TestTheManualsExampleOfFromFindsARun(t *testing.T) {
+	t.Parallel()
+	page, err := os.ReadFile("../../../../docs/find.md")
+	require.NoError(t, err)
+	_, rest, _ := strings.Cut(string(page), "Save it as `script.txt`:\n\n```glassraft\n")
+	text, rest, _ := strings.Cut(rest, "```")
+	require.Contains(t, rest, "\nglassraft find -from script.txt 'S2.value(x) = 5'\n")
+	file := t.TempDir() + "/script.txt"
+	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
+	status, out, errs := found(t, "-from", file, "S2.value(x) = 5")
+	require.Equal(t, cli.StatusFailed, status, errs)
+	require.Contains(t, out, "\nadd-nodes 2 ", "the page says that the result has two nodes")
+	require.NotContains(t, out, "partition")
+}
+
 func TestFindRefusesBadInput(t *testing.T) {
 	t.Parallel()
 	for name, row := range map[string]struct {
@@ -39,10 +54,10 @@ func TestFindRefusesBadInput(t *testing.T) {
 		want string
 	}{
 		"no condition":               {nil, "no condition: want one like 'leaders = 2'"},
-		"a condition with a slip":    {[]string{"leadres = 2"}, `"leadres = 2": column 1: unknown`},
-		"a shard beyond the last":    {[]string{"-shard", "3/3", "safe"}, `"3/3" (legal: 0/n to n-1/n for n shards)`},
+		"a condition with a slip":    {[]string{"leadres = 2"}, `"leadres = 2": unknown subject`},
+		"a shard beyond the last":    {[]string{"-shard", "3/3", "safe"}, `"3/3" is not a shard (expected i/n with i from 0 to n-1, such as 0/3)`},
 		"shards of every order":      {[]string{"-depth", "2", "-shard", "0/2", "safe"}, "-depth can't be combined with -shard"},
-		"half a shard":               {[]string{"-shard", "1", "safe"}, `"1" (legal: 0/n to n-1/n for n shards)`},
+		"half a shard":               {[]string{"-shard", "1", "safe"}, `"1" is not a shard (expected i/n with i from 0 to n-1, such as 0/3)`},
 		"unknown weather":            {[]string{"-weather", "calm,bad", "safe"}, `hostility "bad" (legal: calm, lossy, rough, cruel)`},
 		"an unknown option":          {[]string{"-config", "prevot=true", "safe"}, `unknown option "prevot" (did you mean prevote?)`},
 		"a break without its need":   {[]string{"-config", "break=applied-unset", "safe"}, "break=applied-unset without durable-machine"},
@@ -50,14 +65,14 @@ func TestFindRefusesBadInput(t *testing.T) {
 		"nothing to resume":          {[]string{"-resume", "safe"}, "-resume needs -save"},
 		"nothing to merge":           {[]string{"-merge"}, "-merge: no file"},
 		"a folder that is not there": {[]string{"-runs", "100000000", "-save", "none/a.ndjson", "not safe"}, "none/a.ndjson: no such file"},
-		"no runs":                    {[]string{"-runs", "0", "safe"}, "-runs 0 (legal: 1 to 1000000000000)"},
-		"fewer than no cores":        {[]string{"-cores", "-1", "safe"}, "-cores -1 (legal: 0 to 4096)"},
-		"fewer than no elections":    {[]string{"-depth", "3", "-campaigns", "-1", "safe"}, "-campaigns -1 (legal: 0 to 1000000)"},
-		"fewer than no requests":     {[]string{"-depth", "3", "-proposals", "-1", "safe"}, "-proposals -1 (legal: 0 to 1000000)"},
-		"fewer than no crashes":      {[]string{"-depth", "3", "-crashes", "-1", "safe"}, "-crashes -1 (legal: 0 to 1000000)"},
-		"too many cores":             {[]string{"-cores", "100000000", "safe"}, "-cores 100000000 (legal: 0 to 4096)"},
-		"too many shards":            {[]string{"-shard", "0/2000000000", "safe"}, "2000000000 shards (legal: up to 1000000)"},
-		"too deep":                   {[]string{"-depth", "2000000000", "safe"}, "-depth 2000000000 (legal: 0 to 1000000)"},
+		"no runs":                    {[]string{"-runs", "0", "safe"}, "-runs 0 is out of range (expected 1 to 1000000000000)"},
+		"fewer than no cores":        {[]string{"-cores", "-1", "safe"}, "-cores -1 is out of range (expected 0 to 4096)"},
+		"fewer than no elections":    {[]string{"-depth", "3", "-campaigns", "-1", "safe"}, "-campaigns -1 is out of range (expected 0 to 1000000)"},
+		"fewer than no requests":     {[]string{"-depth", "3", "-proposals", "-1", "safe"}, "-proposals -1 is out of range (expected 0 to 1000000)"},
+		"fewer than no crashes":      {[]string{"-depth", "3", "-crashes", "-1", "safe"}, "-crashes -1 is out of range (expected 0 to 1000000)"},
+		"too many cores":             {[]string{"-cores", "100000000", "safe"}, "-cores 100000000 is out of range (expected 0 to 4096)"},
+		"too many shards":            {[]string{"-shard", "0/2000000000", "safe"}, "2000000000 shards are too many (expected at most 1000000)"},
+		"too deep":                   {[]string{"-depth", "2000000000", "safe"}, "-depth 2000000000 is out of range (expected 0 to 1000000)"},
 		"merging and searching":      {[]string{"-merge", "-nodes", "5", "x"}, "-merge takes files, and no flag other than -page"},
 		"a file that is not there":   {[]string{"-merge", "none.ndjson"}, "none.ndjson: no such file"},
 	} {

@@ -98,7 +98,7 @@ func readResults(name string) ([]shardResults, error) {
 		return nil, err
 	}
 	if len(text) > resultsBytesMax {
-		return nil, fmt.Errorf("%s: too large for the results of a search (legal: up to %d MiB; give each shard a file of its own)", name, resultsBytesMax>>20)
+		return nil, fmt.Errorf("%s: too large for the results of a search (the limit is %d MiB; give each shard a file of its own)", name, resultsBytesMax>>20)
 	}
 	var list []shardResults
 	for line := range bytes.SplitSeq(bytes.TrimSuffix(text, []byte("\n")), []byte("\n")) {

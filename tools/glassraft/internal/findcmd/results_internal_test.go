@@ -18,7 +18,7 @@ func TestFindRefusesHugeResults(t *testing.T) {
 	require.NoError(t, os.Truncate(name, resultsBytesMax+1))
 	status, _, errs := found(t, "-merge", name)
 	require.Equal(t, cli.StatusUsage, status)
-	require.Contains(t, errs, "too large for the results of a search (legal: up to 128 MiB")
+	require.Contains(t, errs, "too large for the results of a search (the limit is 128 MiB")
 }
 
 // These have a valid checksum.

@@ -49,7 +49,7 @@ func tlaDetails() string {
 	if raft.StateTraceDeployed {
 		return ""
 	}
-	return " -tla builds this program again with the library's own build tag, which takes a while."
+	return " -tla rebuilds glassraft with etcd/raft's build tag for tracing, which takes a while."
 }
 
 // playWithBuildTag recompiles this program with tlaBuildTag and plays the script in it. The child process prints its own errors.

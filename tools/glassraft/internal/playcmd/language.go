@@ -74,7 +74,7 @@ func lookUpTopic(reference []referenceParagraph, topic string) ([]string, error)
 	case mentions != nil:
 		return mentions, nil
 	}
-	hint := "legal: a verb, an option, a word of a condition, a break, config, or a section such as conditions"
+	hint := "expected a command, an option, a word used in conditions, the name of an injected driver bug, config, or a section such as conditions"
 	if nearest, found := script.Nearest(name, names); found {
 		hint = "did you mean " + nearest + "?"
 	}

@@ -23,8 +23,8 @@ type sourceOptions struct {
 }
 
 func (o *sourceOptions) define(flags *flag.FlagSet) {
-	flags.StringVar(&o.text, "source", "", "instead of the script, print the calls of etcd/raft in these `EVENTS`, with the line that decided: 12, 10-15,40, 90-last, last or all; list prints the numbers of the events")
-	flags.BoolVar(&o.small, "source-small", false, "with -source, also print small helpers and look-ups")
+	flags.StringVar(&o.text, "source", "", "instead of the script, print the etcd/raft functions that ran in these `EVENTS`, and the line that decided the outcome. EVENTS can be an event's number (12), several numbers and ranges (10-15,40 or 90-last), last or all. To see the events with their numbers, use -source list")
+	flags.BoolVar(&o.small, "source-small", false, "with -source, also print calls of small helper and lookup functions")
 	flags.BoolVar(&o.lines, "source-lines", false, "with -source, also print each line that ran in the printed calls, with its values")
 	flags.BoolVar(&o.again, "source-again", false, "with -source, use the second run, which the script's \"again\" command starts")
 }

@@ -31,7 +31,7 @@ func parseEventChoice(text string) (choice eventChoice, err error) {
 		r := eventRange{parseEventNumber(first), parseEventNumber(last)}
 		switch {
 		case r.from == 0 || r.to == 0:
-			return nil, fmt.Errorf("%q is not an event (legal: a number from 1 on, last, a range such as 10-15, several with commas between them, all or list)", part)
+			return nil, fmt.Errorf("%q is not an event (expected a number from 1 up, last, a range such as 10-15, several of these separated by commas, all or list)", part)
 		case r.from > r.to:
 			return nil, fmt.Errorf("the range %s runs backwards", part)
 		}
@@ -59,7 +59,7 @@ func (choice eventChoice) numbers(count int) (list []int, err error) {
 	for _, r := range choice {
 		for _, n := range []int{r.from, r.to} {
 			if n != lastEvent && n > count {
-				return nil, fmt.Errorf("there is no event %d (legal: 1 to %d; -source list prints them)", n, count)
+				return nil, fmt.Errorf("there is no event %d (expected 1 to %d; use -source list to see the events)", n, count)
 			}
 		}
 		for n := min(r.from, count); n <= min(r.to, count); n++ {

@@ -47,7 +47,7 @@ func TestPlaySourceRefusesBadArguments(t *testing.T) {
 		"-source=":                `"" is not an event`,
 		"-source first":           `"first" is not an event`,
 		"-source 5-2":             "the range 5-2 runs backwards",
-		"-source 900-last":        "there is no event 900 (legal: 1 to ",
+		"-source 900-last":        "there is no event 900 (expected 1 to ",
 		"-source 1 2":             "put commas, not spaces, between events",
 		"-source 1 -why":          "-source and -why cannot be combined",
 		"-source-lines":           "-source-lines needs -source EVENTS",

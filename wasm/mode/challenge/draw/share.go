@@ -49,7 +49,7 @@ func drawChallengeShareHeader(b *ui.Builder, m *app.Model) {
 		b.DialogHeader("A link to this result", "")
 	case m.Challenges.HasPrivateText():
 		b.DialogHeader("A link to this challenge", "The link and the file for players leave out your solution, shortcuts and comments. "+
-			"They contain the hints, and the right reason if it is impossible. Either is enough to grade the results.")
+			"They contain the hints. If the challenge is an impossible one, students can also read its answer there. You can grade the results with either the link or the file.")
 	default:
 		b.DialogHeader("A link to this challenge", "It opens at the start, without your moves.")
 	}

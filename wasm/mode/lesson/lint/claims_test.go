@@ -33,11 +33,12 @@ func TestNamesAndNumbersAreChecked(t *testing.T) {
 			t.Parallel()
 			want := ""
 			if row.missing != "" {
-				want = "line 2: " + row.missing + " is not checked"
+				want = "line 2: " + row.missing + " is not checked by any command next to this text"
 			}
 			finding, advice, _ := strings.Cut(unchecked(t, row.say, row.check), "; ")
 			require.Equal(t, want, finding)
-			require.Equal(t, want != "", strings.HasPrefix(advice, "name it in a condition"))
+			require.Equal(t, want != "", strings.Contains(advice, " expect "))
+			require.Equal(t, strings.IndexAny(row.missing, "0123456789") == 1, strings.HasPrefix(advice, "write the number as a word"))
 		})
 	}
 }

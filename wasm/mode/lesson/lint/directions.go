@@ -1,7 +1,6 @@
 package lint
 
 import (
-	"fmt"
 	"slices"
 
 	"glassraft/core/script"
@@ -33,19 +32,14 @@ func checkDirections(file *script.File) (f findings) {
 
 // checkCard adds only notes, because released lessons may have such lines.
 func (f *findings) checkCard(p *player.Model, asked script.Card, line int) {
-	var text string
 	switch stepStops, err := card.Find(p.History(), p.CardScope(), new(narration.Moments)); {
 	case err != nil:
-		return
 	case !stepStops.HasAskedCard():
-		text = fmt.Sprintf("%v has made no such decision so far, so the step has no card; name another node or kind", asked.Node)
+		f.note(line, "%v hasn't made such a decision yet, so there is no card to show; name another node or kind of decision, or remove this line", asked.Node)
 	case stepStops.IsCardPast():
-		text = fmt.Sprintf("%v has changed since this decision, so only its stop shows the card; "+
-			"to show it with the text, end the step right after the decision", asked.Node)
-	default:
-		return
+		f.note(line, "the card won't appear with this narration, because the role, term, vote, log or voters of %v have changed since the decision; "+
+			"remove this line, or end the commands above the narration right after the decision", asked.Node)
 	}
-	*f = append(*f, Finding{Line: line, Text: text, IsNote: true})
 }
 
 func (f *findings) checkShow(p *player.Model, show script.Show, line int) {
@@ -54,17 +48,17 @@ func (f *findings) checkShow(p *player.Model, show script.Show, line int) {
 		return slices.ContainsFunc(bands, func(b view.Band) bool { return b.Kind == kind })
 	}
 	if show.Votes && !has(view.BandVoted) {
-		f.add(line, "no candidate has had another node's vote so far, or a leader is handing over; remove the word votes")
+		f.add(line, "there are no votes to show, because no node has voted for another yet or a leadership transfer is under way; remove the word votes")
 	}
 	if show.Copies && !has(view.BandStored) {
-		f.add(line, "no two nodes have stored an entry since the newest election, and it follows no committed write; remove the word copies")
+		f.add(line, "there are no copies to show, because no write has been replicated since the latest election and none was committed before it; remove the word copies")
 	}
 	leader, hasLeader := view.Capture(p.History().Cluster()).Leader()
 	switch {
 	case !show.Progress:
 	case !hasLeader || len(leader.Progress) < 2:
-		f.add(line, "no leader has a follower here, so there is no Match or Next; remove the word progress")
+		f.add(line, "there is no progress to show, because no leader has a follower at this point; remove the word progress")
 	case !p.Topics().Logs:
-		f.add(line, "Match and Next are drawn in the logs, which the lesson hides; remove the word progress, or the line hide")
+		f.add(line, "progress is shown in the logs, which this lesson hides; remove the word progress, or remove logs from the hide line")
 	}
 }

@@ -23,7 +23,7 @@ say S2 has voted, and then appended an entry.
 card 2 vote
 expect S2.vote = S1
 `
-	require.Regexp(t, "^line 13: note: S2 has changed.*\n$", findings(t, text))
+	require.Regexp(t, "^line 13: note: the card won't appear .* of S2 have changed.*\n$", findings(t, text))
 }
 
 func TestADirectionMustNameWhatIsThere(t *testing.T) {
@@ -33,11 +33,11 @@ func TestADirectionMustNameWhatIsThere(t *testing.T) {
 		led  = "campaign 1\nstabilize\n"
 	)
 	for lines, want := range map[string]string{
-		"say Look.\nshow votes":                     "^line 8: no candidate has had another node's vote so far.*\n$",
-		"say Look.\nshow copies":                    "^line 8: no two nodes have stored an entry.*\n$",
-		"say Look.\nshow progress":                  "^line 8: no leader has a follower here.*\n$",
-		"say Look.\ncard 2 vote":                    "^line 8: note: S2 has made no such decision so far.*\n$",
-		led + "hide logs\nsay Look.\nshow progress": "^line 11: Match and Next are drawn in the logs.*\n$",
+		"say Look.\nshow votes":                     "^line 8: there are no votes to show.*\n$",
+		"say Look.\nshow copies":                    "^line 8: there are no copies to show.*\n$",
+		"say Look.\nshow progress":                  "^line 8: there is no progress to show.*\n$",
+		"say Look.\ncard 2 vote":                    "^line 8: note: S2 hasn't made such a decision yet.*\n$",
+		led + "hide logs\nsay Look.\nshow progress": "^line 11: progress is shown in the logs.*\n$",
 		led + "say Look.\nshow votes":               "^$",
 		led + "propose 1 set x 1\nstabilize\nsay Look.\nshow copies progress": "^$",
 	} {

@@ -22,7 +22,7 @@ func TestARequestThatTheStoreRejectsGetsANoteAtItsLine(t *testing.T) {
 		var lines []int
 		for _, f := range lint.Check(t.Context(), file) {
 			require.True(t, f.IsNote, "a lesson that has passed must keep passing: %s", f)
-			if strings.Contains(f.Text, "the store rejects") {
+			if strings.Contains(f.Text, "the state machine rejects") {
 				lines = append(lines, f.Line)
 			}
 		}
