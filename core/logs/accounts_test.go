@@ -94,7 +94,7 @@ func TestSourcesWithTheSameName(t *testing.T) {
 	}
 	a := accounts(t, files)[0]
 	text := a.Report.String()
-	require.Contains(t, text, "its log ends without a word. [etcd.log (2):82 etcd.log:80]")
+	require.Contains(t, text, "its log ends with no shutdown message or fatal error. [etcd.log (2):82 etcd.log:80]")
 	require.Contains(t, a.Quote(recording.Line{File: "etcd.log (2)", Number: 79}), "became leader at term 2")
 }
 
@@ -119,8 +119,8 @@ func TestAccountsOfBrokenFiles(t *testing.T) {
 	cut := files[1].text
 	files[1].text = cut[:len(cut)/2] // of the packed file
 	a := accounts(t, files)[0]
-	require.Contains(t, a.Report.String(), "reading it failed: `etcd-2.log: line ")
-	require.Contains(t, a.Anonymous, "A part of one log is missing here")
+	require.Contains(t, a.Report.String(), "missing from this report: `etcd-2.log: line ")
+	require.Contains(t, a.Anonymous, "Part of one log could not be read")
 	require.NotContains(t, a.Anonymous, "etcd-2")
 
 	_, err := logs.Accounts(sources([]log{{"notes.txt", "nothing about it"}}))

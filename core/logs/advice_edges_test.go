@@ -43,7 +43,7 @@ func TestAnErrorWithoutATimeIsOverIfItsLogGoesOnWithAStart(t *testing.T) {
 	} {
 		verdict := onlyReport(t, row.logs...).Summary[0].Text
 		require.Contains(t, verdict, "invalid setting", name)
-		require.Equal(t, row.isOver, strings.Contains(verdict, "that has ended"), name)
+		require.Equal(t, row.isOver, strings.Contains(verdict, "This problem has since ended"), name)
 	}
 }
 
@@ -70,7 +70,7 @@ S2 1m2s compacted raft log at 5000`
 		"term: 1, commit: 1, applied: 1, lastindex: 1, lastterm: 1",
 	} {
 		text := explain(t, read(t, storyLogs(t, fmt.Sprintf(story, state))), logs.Options{})
-		require.Regexp(t, "Replace S3.*writes that it accepted by itself are then only in the data that you set aside", text)
+		require.Regexp(t, "Replace S3.*writes that it accepted as a separate cluster will then exist only in the data that you moved aside", text)
 	}
 }
 
@@ -90,14 +90,14 @@ func TestAnotherProgramIsAskedForLogsOnlyIfThereIsTrouble(t *testing.T) {
 	require.Empty(t, onlyReport(t, log{"a", pdStart("00", 3)}).Next)
 
 	troubled := onlyReport(t, log{"a", pdStart("00", 3) + pdLine("01:00", "WARN", "alarm NOSPACE raised by peer S1")})
-	require.Contains(t, troubled.Next, logs.Advice{Text: "Add the logs of the other members from the same minutes."})
+	require.Contains(t, troubled.Next, logs.Advice{Text: "Add the logs of the other members for the same time period."})
 }
 
 func TestAnotherProgramChecksItsMembersOnlyOnceItCanStart(t *testing.T) {
 	t.Parallel()
 	failure := pdStart("00", 3) + pdLine("01:00", "FATAL", "walpb: crc mismatch")
 	recovery := pdStart("02", 4) + pdLine("02:02", "INFO", "published local member to cluster through raft")
-	const check = "Check that every member runs"
+	const check = "Check that every member is running"
 	require.NotContains(t, onlyReport(t, log{"a", failure}).String(), check)
 	require.Contains(t, onlyReport(t, log{"a", failure + recovery}).String(), check)
 }

@@ -14,11 +14,11 @@ import (
 
 var (
 	callsStartSafe = regexp.MustCompile(`(?i)(only needs|needs only) (a|the) (re)?start|catches up by itself|loses nothing|nothing else is necessary|no acknowledged write is lost`)
-	startsMember   = regexp.MustCompile(`(?i)(^|[.,:] |and |then )((re)?start|bring|go back to (3|the previous)|see that|check that etcd runs on)\b`)
+	startsMember   = regexp.MustCompile(`(?i)(^|[.,:] |and |then )((re)?start|bring|go back to (3|the previous)|make sure that the other members are running|check that etcd is running on)\b`)
 	// These forbid a start, are about clients or about future maintenance, or start a member without its old data, which is kept.
-	risksNoData = regexp.MustCompile("(?i)start (nothing|none|no member)|restart the clients|Restart members one at a time|" +
-		"start [^,]* with the settings that this prints|start it with a new data folder|Keep the old folder, and start")
-	copiesData = regexp.MustCompile("Before you start any member, check that its volume is mounted, and copy its data folder|Copy the data folder|^Make a backup first.*(`cp |copy `)")
+	risksNoData = regexp.MustCompile("(?i)restart the clients|Restart members one at a time|" +
+		"start [^,]* with the settings that this command prints|start it with a new data directory|Keep the old directory, and start")
+	copiesData = regexp.MustCompile("Before you start any member, check that its volume is mounted, and copy its data directory|Copy the data directory|^Make a backup first.*(`cp |copy `)")
 )
 
 // requireCopyBeforeStart checks that no report calls a start safe, or advises one without a copy of the data. The functions that make
@@ -29,7 +29,7 @@ func requireCopyBeforeStart(t testing.TB, reports ...*logs.Report) {
 		require.NotRegexp(t, callsStartSafe, r.String())
 		hasCopied, hasBroughtBack := false, false
 		for _, a := range r.Next {
-			assert.False(t, hasBroughtBack && strings.Contains(a.Text, "to start empty"), "a warning after the start: %s", a.Text)
+			assert.False(t, hasBroughtBack && strings.Contains(a.Text, "started with no data, so check that this was intended"), "a warning after the start: %s", a.Text)
 			hasBroughtBack = hasBroughtBack || strings.HasPrefix(a.Text, "Bring back")
 			hasCopied = hasCopied || copiesData.MatchString(a.Text)
 			starts := startsMember.MatchString(risksNoData.ReplaceAllString(a.Text, ""))
@@ -54,13 +54,13 @@ func TestNoCauseAdvisesAStartWithoutACopy(t *testing.T) {
 func TestTheOnlyCopyOfAWriteIsCopiedBeforeAStart(t *testing.T) {
 	t.Parallel()
 	report := explain(t, read(t, sample(t, "recoveries/start-overwrites-only-copy-3.5/*")), logs.Options{})
-	require.Regexp(t, "Bring back kv-a. But first find out .* Before you start any member, check that its volume is mounted, and copy its data folder", report)
+	require.Regexp(t, "Bring back kv-a. But first find out .* Before you start any member, check that its volume is mounted, and copy its data directory", report)
 }
 
 func TestAnEmptyStartIsQuestionedBeforeAMemberIsBroughtBack(t *testing.T) {
 	t.Parallel()
 	report := explain(t, read(t, sample(t, "recoveries/empty-start-then-bring-back-3.4/*")), logs.Options{})
-	require.Regexp(t, "What to do now\n\n- Check that you meant m2 to start empty.*start nothing.*Recovering a cluster.*\n- Bring back m1", report)
+	require.Regexp(t, "What to do now\n\n- m2 started with no data, so check that this was intended.*don't start any member.*Recovering a cluster.*\n- Bring back m1", report)
 	require.Contains(t, report, "Equal hashes don't prove that no write was lost")
 }
 
@@ -70,8 +70,8 @@ func TestARestartDoesNotHideAnEmptyStart(t *testing.T) {
 	all[0].text += `{"level":"info","ts":"2026-12-31T10:28:04.592Z","caller":"raft/raft.go:383",` +
 		`"msg":"newRaft d9b97a948317696f [peers: [], term: 3, commit: 7000, applied: 0, lastindex: 7000, lastterm: 3]"}` + "\n"
 	report := explain(t, read(t, all), logs.Options{})
-	require.Contains(t, report, "m2 last started in term 3")
-	require.Contains(t, report, "What to do now\n\n- Check that you meant m2 to start empty")
+	require.Contains(t, report, "m2 was in term 3 when it last started")
+	require.Contains(t, report, "What to do now\n\n- m2 started with no data, so check that this was intended")
 }
 
 // tornAfterFounding is the log of a single member. Its second start fails before raft runs, so the founding counts as its last start.
@@ -88,9 +88,9 @@ const tornAfterFounding = `{"level":"info","ts":"2026-03-01T10:00:00.000Z","msg"
 
 func TestTheRemedyComesFirstOnlyInAClusterOfOne(t *testing.T) {
 	t.Parallel()
-	const voters, question = "switched to configuration voters=(11646767826930344353)", "Check that you meant etcd-1 to start empty"
+	const voters, question = "switched to configuration voters=(11646767826930344353)", "etcd-1 started with no data, so check that this was intended"
 	for name, row := range map[string]struct{ voters, want string }{
-		"one voter":      {voters, "Start etcd-1 with the latest patch release(?s:.*)\n- " + question},
+		"one voter":      {voters, "Start etcd-1 with the latest patch version(?s:.*)\n- " + question},
 		"two voters":     {"switched to configuration voters=(11646767826930344353 12876550765177647794)", question},
 		"unknown voters": {"became follower at term 1", question},
 	} {

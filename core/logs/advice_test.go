@@ -48,7 +48,7 @@ func everyReport(t *testing.T, o logs.Options) map[*logs.Report]string {
 var (
 	destructiveCommand = regexp.MustCompile("`(mv|rm) |member remove|once with `--force-new|compact REVISION|delete node")
 	anyCommand         = regexp.MustCompile("`(etcd[cu]tl|ETCDCTL_API=3|journalctl|kubectl|cp|talosctl|oc|openssl|ss|df) ")
-	sentenceEnd        = regexp.MustCompile(`\.?( \[[^\n]*\]| https:\S+| Lesson on [^\n]*)*\n|\. +`)
+	sentenceEnd        = regexp.MustCompile(`\.?( \[[^\n]*\]| https:\S+| Lesson in [^\n]*)*\n|\. +`)
 )
 
 func TestEveryReportIsSafeAndShort(t *testing.T) {
@@ -79,7 +79,7 @@ func TestEveryReportIsSafeAndShort(t *testing.T) {
 			assert.False(t, said[sentence] && strings.Count(sentence, " ") > 1, "%s says twice: %s", name, sentence)
 			said[sentence] = true
 		}
-		require.NotRegexp(t, `than 0 ms|Read (0|no) lines|in 0 files`, text)
+		require.NotRegexp(t, `than 0 ms|based on (0|no) lines|in 0 files`, text)
 	}
 	require.NotZero(t, repairs)
 }
@@ -110,15 +110,15 @@ func TestTheRemedyDependsOnTheSetup(t *testing.T) {
 	)
 	withCertificate := func(path string) string { return plain + `,"tls-info":"cert = ` + path + `"` }
 	for name, row := range map[string]struct{ log, says, never string }{
-		"a torn record on 3.5.5":            {failedStart("3.5.5", plain, torn), "latest patch release", "Replace a"},
-		"a torn record on 3.5.7":            {failedStart("3.5.7", plain, torn), "Replace a", "latest patch release"},
-		"a torn record on 3.4":              {failedStart("3.4.22", plain, "wal: max entry size limit exceeded"), "Replace a", "latest patch release"},
-		"a torn record without a release":   {failedStart("", plain, torn), "latest patch release", "Replace a"},
-		"a member that may be the only one": {failedStart("3.6.0", plain, damaged), "`member/snap/db` alone", "snapshot restore"},
+		"a torn record on 3.5.5":            {failedStart("3.5.5", plain, torn), "latest patch version", "Replace a"},
+		"a torn record on 3.5.7":            {failedStart("3.5.7", plain, torn), "Replace a", "latest patch version"},
+		"a torn record on 3.4":              {failedStart("3.4.22", plain, "wal: max entry size limit exceeded"), "Replace a", "latest patch version"},
+		"a torn record without a release":   {failedStart("", plain, torn), "latest patch version", "Replace a"},
+		"a member that may be the only one": {failedStart("3.6.0", plain, damaged), "just its `member/snap/db` file", "snapshot restore"},
 		"corruption under k3s":              {failedStart("3.5.16", `"data-dir":"/var/lib/rancher/k3s/server/db/etcd"`, "etcdserver: corrupt cluster"), "endpoint hashkv", "delete node"},
-		"a torn record under k3s":           {"FATA[0004] Failed to reconcile with temporary etcd: " + torn + "\n", "upgrade that", "Rejoin"},
+		"a torn record under k3s":           {"FATA[0004] Failed to reconcile with temporary etcd: " + torn + "\n", "upgrade the distribution", "Rejoin"},
 		"a repair that failed":              {failedStart("", plain, "unexpected EOF: [wal] max entry size limit exceeded"), "Recovering a cluster", "latest patch"},
-		"one of three":                      {failedStart("3.6.0", plain+`,"initial-cluster":"a=http://a:1,b=http://b:1,c=http://c:1"`, damaged), "only if the others have a leader", "snapshot restore"},
+		"one of three":                      {failedStart("3.6.0", plain+`,"initial-cluster":"a=http://a:1,b=http://b:1,c=http://c:1"`, damaged), "only if the other members have a leader", "snapshot restore"},
 		"a folder of its own":               {failedStart("3.6.0", plain+`,"wal-dir-dedicated":"/wal"`, damaged), "&& mv /wal /wal.old-", "--wal-dir"},
 		"one crash":                         {failedStart("3.6.0", plain, "unmarshal should never fail"), "once more", "Make a backup"},
 		"k3s":                               {failedStart("3.5.16", `"data-dir":"/var/lib/rancher/k3s/server/db/etcd"`, damaged), "k3s server --cluster-reset", "member add"},
@@ -152,6 +152,6 @@ func TestACopiedFolderIsNotBlamedOnItsOwner(t *testing.T) {
 		all[2].text = text
 		report := explain(t, read(t, all), logs.Options{})
 		require.Contains(t, report, "If the file is already one host's log")
-		require.NotRegexp(t, "m2 (last )?started in term 2|Replace m2|member remove", report)
+		require.NotRegexp(t, "m2 was in term 2|Replace m2|member remove", report)
 	}
 }

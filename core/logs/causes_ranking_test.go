@@ -75,23 +75,23 @@ func TestCauseOutranksItsSymptoms(t *testing.T) {
 	}{
 		"systemd reports the exit": {[]log{{"a.log", `Mar 04 09:00:00 host1 etcd[7]: couldn't find local name "n1" in the initial cluster configuration
 Mar 04 09:00:00 host1 systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE
-`}}, "`--name`", "service failed", "own last lines"},
-		"a peer calls during a start": {trio("3 00:01" + unknown), "n1 became the leader", "alarm list", "list of members"},
-		"a peer stays unknown":        {trio("3 00:30" + unknown), "list of members", "member list", "that has ended"},
-		"one line after a repair":     {trio(diskFull + restart + "3 01:30" + misrouted), "no space left", "meant for another member", "still missing"},
+`}}, "`--name`", "service failed", "the last lines that etcd logged"},
+		"a peer calls during a start": {trio("3 00:01" + unknown), "n1 became the leader", "alarm list", "member list"},
+		"a peer stays unknown":        {trio("3 00:30" + unknown), "member list", "etcdctl member list", "This problem has since ended"},
+		"one line after a repair":     {trio(diskFull + restart + "3 01:30" + misrouted), "was full", "meant for another member", "still missing"},
 		"the lines go on after a repair": {
-			trio(diskFull + restart + "3 01:30" + misrouted + "3 01:40" + misrouted), "meant for another member", "no space left", "still missing",
+			trio(diskFull + restart + "3 01:30" + misrouted + "3 01:40" + misrouted), "meant for another member", "was full", "still missing",
 		},
-		"a new peer URL": {trio(stop + moved + "1 01:03" + refused), "n3 started with another peer URL", "member update", "still missing"},
+		"a new peer URL": {trio(stop + moved + "1 01:03" + refused), "n3 started with a different peer URL", "member update", "still missing"},
 		"a new peer URL that the cluster has got": {
 			trio(stop + moved + "1 01:03" + refused + "1 01:10 N | etcdserver/membership: updated member #3 [http://192.0.2.3:2390] in cluster c1"),
-			"n3 started with another peer URL", "The last sign of that", "member update",
+			"n3 started with a different peer URL", "The problem was last logged", "member update",
 		},
 		"a stop with a flag that etcd ignores": {
 			trio(stop + moved + "1 01:04 W | rafthttp: lost the TCP streaming connection with peer #3 (stream Message reader)\n1 01:04" + refused),
 			"n3 stopped", "Bring back n3", "member update",
 		},
-		"a learner starts as a new cluster": {trio(learnerAsNew), "n4 founded a cluster of its own", "new data folder", "log is missing"},
+		"a learner starts as a new cluster": {trio(learnerAsNew), "n4 bootstrapped a cluster of its own", "new data directory", "log is missing"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -165,9 +165,9 @@ func TestCausesInSeveralLines(t *testing.T) {
 	}
 	const repair = "etcdctl alarm disarm"
 	for name, row := range map[string]struct{ lines, says, never string }{
-		"a flag that is unknown": {"flag provided but not defined: -x\nUsage:\n\n  etcd [flags]\n", "invalid setting", "no later election"},
+		"a flag that is unknown": {"flag provided but not defined: -x\nUsage:\n\n  etcd [flags]\n", "invalid setting", "No later election"},
 		"a cleared alarm":        {alarm(":30.", "raised") + alarm(":31.", "disarmed"), "reached its quota", repair},
-		"an alarm that returns":  {alarm(":30.", "disarmed") + alarm(":31.", "raised"), repair, "no later election"},
+		"an alarm that returns":  {alarm(":30.", "disarmed") + alarm(":31.", "raised"), repair, "No later election"},
 		"two sides of one trouble": {
 			warning("warn", `"slow fdatasync","took":"2s"`) + warning("warn", `"apply request took too long","took":"2s"`),
 			"Check the disk", "requests that read many keys",
@@ -190,15 +190,16 @@ func TestCausesAreListedInTheDocs(t *testing.T) {
 	names := strings.NewReplacer("{member}", "*A*", "{peer}", "*B*", "{took}", "*T*")
 	for _, section := range []struct {
 		rank  cause.Rank
-		title string
+		title string // may be followed by an introduction
 	}{
-		{cause.Fatal, "A member cannot start, or ends"},
+		{cause.Fatal, "A member fails to start or exits"},
 		{cause.Blocking, "Members cannot talk to each other, or writes are refused"},
-		{cause.Degraded, "The cluster is slow, or has no member to spare"},
-		{cause.Client, "A client has trouble"},
-		{cause.Symptom, "Symptoms"},
+		{cause.Degraded, "The cluster is slow or degraded"},
+		{cause.Client, "Client requests or connections fail"},
+		{cause.Symptom, "Symptoms\n\nA cause says why something went wrong. A symptom only shows what happened, so look for the reason in the other tables.\n" +
+			"Despite its name, `snapshot-repeated` is reported even if only one transfer failed."},
 	} {
-		want.WriteString(marker + section.title + "\n\n| Id | What the report says | Releases |\n|---|---|---|\n")
+		want.WriteString(marker + section.title + "\n\n| ID | What the report says | etcd versions |\n|---|---|---|\n")
 		for _, row := range cause.Rows {
 			if row.Rank == section.rank {
 				fmt.Fprintf(&want, "| `%s` | %s | %s |\n", row.ID, names.Replace(row.Says), releasesOf(row))
@@ -254,7 +255,7 @@ func TestCausesInStackTraces(t *testing.T) {
 func TestRemediesNameLessObviousReasons(t *testing.T) {
 	t.Parallel()
 	for hint, line := range map[string]string{
-		"unable to rename a folder with open files": `2026-03-01 10:00:00.000000 C | etcdserver: create wal error: rename /mnt/share/member/wal.tmp /mnt/share/member/wal: permission denied`,
+		"unable to rename a directory that contains open files": `2026-03-01 10:00:00.000000 C | etcdserver: create wal error: rename /mnt/share/member/wal.tmp /mnt/share/member/wal: permission denied`,
 		"NO_PROXY": `{"level":"warn","ts":"2026-03-01T10:00:00.000Z","logger":"etcd-client","msg":"retrying of unary invoker failed","error":"rpc error: code = DeadlineExceeded desc = connection error: desc = \"transport: Error while dialing: failed to do connect handshake, response: HTTP/1.1 403 Forbidden\""}`,
 	} {
 		require.Contains(t, explain(t, read(t, []log{{"a.log", line}}), logs.Options{}), hint)

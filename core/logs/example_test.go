@@ -28,5 +28,5 @@ func Example() {
 	}
 	// Output:
 	// The leader, etcd-2, stopped suddenly, so the cluster had no leader for 1.4 s. [etcd-1.log:80]
-	// etcd-1 became the leader at 16:06:16.755; the logs show no later election until 16:06:24, where the lines of etcd end. [etcd-1.log:97]
+	// etcd-1 became the leader at 16:06:16.755. No later election appears in etcd's logs, which end at 16:06:24. [etcd-1.log:97]
 }

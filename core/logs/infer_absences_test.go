@@ -19,7 +19,7 @@ func TestAFatalErrorWithoutALevelEndsTheProcess(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			text := explain(t, read(t, []log{{"host1.txt", start + row.lines}}), logs.Options{})
-			require.Contains(t, text, "host1 ended with an error: "+row.quote)
+			require.Contains(t, text, "host1 exited with an error: "+row.quote)
 		})
 	}
 }

@@ -55,8 +55,8 @@ func flapping(lines, quiet int) []log {
 func TestALeaderLostAThousandTimes(t *testing.T) {
 	t.Parallel()
 	text := explain(t, read(t, flapping(12_000, 0)), logs.Options{})
-	require.Contains(t, text, "The cluster lost its leader 1000 times and was without a working one for")
-	require.Contains(t, text, "less harmful incidents are left out")
-	require.Contains(t, text, "The most common reason, 334 times: the disk of S")
+	require.Contains(t, text, "The cluster lost its leader 1000 times and had no working leader for a total of")
+	require.Contains(t, text, "less serious incidents are not shown")
+	require.Contains(t, text, "The most common reason (334 times) was that the disk on S")
 	require.Less(t, len(text), 40_000)
 }

@@ -25,13 +25,13 @@ func TestMembersChangeWithoutALineOfRaft(t *testing.T) {
 	text := explain(t, read(t, all), logs.Options{})
 	for _, phrase := range []string{
 		"16:06:44.857 etcd-2 was removed.**\n- From 16:06:44, the cluster had two voters,", "16:06:47.902 etcd-4 was added as a learner",
-		"16:06:55.962 etcd-4 was promoted to a voter.**\n- From 16:06:55, the cluster had three voters,", "could not have lost another voter",
+		"16:06:55.962 etcd-4 was promoted to a voter.**\n- From 16:06:55, the cluster had three voters,", "losing one more voter",
 		"etcd-2 (15486e0d33829868), no longer a member",
 	} {
 		require.Contains(t, text, phrase)
 	}
 	require.NotContains(t, text, "Bring back")
-	require.Equal(t, 1, strings.Count(text, "etcd-4 was added as a learner, without a vote.**"), "every member repeats it")
+	require.Equal(t, 1, strings.Count(text, "etcd-4 was added as a learner (a non-voting member).**"), "every member repeats it")
 }
 
 // A member that gets a snapshot of the database lists the members that it finds there, as if they were new.

@@ -61,14 +61,14 @@ func TestTroubleThatNeedsNoRepair(t *testing.T) {
 		logs         []log
 		causes, says []string
 	}{
-		"a damaged member was replaced": {sample(t, "wal-damaged-replaced-3.6/*"), []string{"wal-damaged"}, []string{"that has ended", "etcd-1 was removed; etcd-4 was added"}},
-		"a stranger calls":              {sample(t, "stranger-calls-3.5/*"), []string{"cluster-id-mismatch"}, []string{"was turned away", "Stop the process that calls"}},
+		"a damaged member was replaced": {sample(t, "wal-damaged-replaced-3.6/*"), []string{"wal-damaged"}, []string{"This problem has since ended", "etcd-1 was removed; etcd-4 was added"}},
+		"a stranger calls":              {sample(t, "stranger-calls-3.5/*"), []string{"cluster-id-mismatch"}, []string{"contacted this cluster and was rejected", "Stop the process that is trying to connect"}},
 		"a stranger has no certificate": {
 			healthyWith(t, warning("warn", `"rejected connection on peer endpoint","error":"tls: client didn't provide a certificate"`)),
-			[]string{"peer-certificate-missing"}, []string{"the caller showed no certificate"},
+			[]string{"peer-certificate-missing"}, []string{"the connecting side presented no certificate"},
 		},
 		"the leader was removed": {sample(t, "healthy-leader-removed-3.5/*"), nil, []string{"etcd-2 was removed", "no leader for 1.1 s", "move-leader"}},
-		"an alarm was cleared":   {[]log{{"a.log", alarm(":30.", "raised") + alarm(":31.", "disarmed")}}, []string{"corruption-alarm"}, []string{"Somebody cleared", "hashkv"}},
+		"an alarm was cleared":   {[]log{{"a.log", alarm(":30.", "raised") + alarm(":31.", "disarmed")}}, []string{"corruption-alarm"}, []string{"Someone cleared", "hashkv"}},
 	} {
 		reports, err := read(t, row.logs).Explain(logs.Options{})
 		require.NoError(t, err, name)

@@ -16,7 +16,7 @@ const listed = "## Lines that this report cannot explain\n\n"
 // requireQuiet checks that a report has no cause and nothing unexplained, and so begins with its leader.
 func requireQuiet(t *testing.T, report string) {
 	t.Helper()
-	require.Regexp(t, `^\S+ became the leader at \S+; the logs show no later election until `, report)
+	require.Regexp(t, `^\S+ became the leader at \S+. No later election appears in etcd's logs, which end at `, report)
 	require.NotContains(t, report, "cannot explain")
 }
 
@@ -43,11 +43,11 @@ func TestALineThatIsNotUnderstoodIsListed(t *testing.T) {
 		"an error":                  {warning("error", `"a new message"`), "One error: `a new message`"},
 		"dpanic":                    {warning("dpanic", `"a new message"`), "One error: `a new message`"},
 		"a fatal error":             {warning("fatal", `"discovery failed","error":"a new error"`), "One fatal error: `discovery failed`, with the error `a new error`"},
-		"an unknown level":          {warning("incident", `"a new message"`), "One line without a level: `a new message`"},
+		"an unknown level":          {warning("incident", `"a new message"`), "One line without a log level: `a new message`"},
 		"the level comes last":      {`{"msg":"a new message","level":"warn"}` + "\n", "One warning: `a new message`"},
 		"the error comes first":     {`{"caller":"a.go:1","error":"the cause","level":"warn","msg":"a new message"}` + "\n", "`a new message`, with the error `the cause`"},
 		"JSON without a message":    {`{"time":"now","oops":true}` + "\n", "`{\"time\":\"now\",\"oops\":true}`"},
-		"plain text":                {"Killed\n", "One line without a level: `Killed`"},
+		"plain text":                {"Killed\n", "One line without a log level: `Killed`"},
 		"info as a word":            {"no info about the disk\n", "`no info about the disk`"},
 		"a panic":                   {"panic: boom\n\ngoroutine 1 [running]:\nmain.main()\n\t/src/main.go:7 +0x1d\n", "One fatal error: `panic: boom` [etcd-1.log:N]\n- 3 lines of a stack trace"},
 		"after a line that was cut": {info + "\nfatal error: stack overflow\n", "One fatal error: `fatal error: stack overflow`"},
@@ -55,11 +55,11 @@ func TestALineThatIsNotUnderstoodIsListed(t *testing.T) {
 		"after a lone CR":           {info + "}\r" + warning("warn", `"a new message"`), "a new message"},
 		"etcd 3.3":                  {"2026-12-18 16:05:30.000000 E | rafthttp: a new message\n", "One error: `a new message`"},
 		"raft in etcd 3.4":          {"raft2026/12/18 16:05:30 WARN: a new message\n", "One warning: `a new message`"},
-		"the journal":               {"Dec 18 16:05:30 host1 etcd[8]: a new message\n", "One line without a level: `a new message`"},
-		"syslog":                    {"Dec 18 16:05:30 host1 etcd: a new message\n", "One line without a level: `a new message`"},
+		"the journal":               {"Dec 18 16:05:30 host1 etcd[8]: a new message\n", "One line without a log level: `a new message`"},
+		"syslog":                    {"Dec 18 16:05:30 host1 etcd: a new message\n", "One line without a log level: `a new message`"},
 		"systemd about etcd":        {"Dec 18 16:05:30 host1 systemd[1]: etcd.service: Main process exited\n", "`etcd.service: Main process exited`"},
 		"a wrapper's output":        {"Dec 18 16:05:30 host1 sh[8]: " + info + "}\nDec 18 16:05:30 host1 sh[8]: panic: boom\n", "One fatal error: `panic: boom`"},
-		"Docker":                    {`{"log":"a new message\n","stream":"stderr"}` + "\n", "One line without a level: `a new message`"},
+		"Docker":                    {`{"log":"a new message\n","stream":"stderr"}` + "\n", "One line without a log level: `a new message`"},
 		"containerd":                {"2026-12-18T16:05:30.1Z stderr F panic: boom\n", "One fatal error: `panic: boom`"},
 		"the console format":        {"2026-12-18T16:05:30.000000Z\twarn\twal/wal.go:1\ta new message\t{\"error\": \"the cause\"}\n", "One warning: `a new message`, with the error `the cause`"},
 
@@ -98,7 +98,7 @@ func TestAKnownCauseShowsInAHealthyCluster(t *testing.T) {
 			reports, err := read(t, healthyWith(t, row.lines)).Explain(logs.Options{})
 			require.NoError(t, err)
 			require.Contains(t, reports[0].Causes, row.cause)
-			require.NotContains(t, reports[0].String(), "the slowest of these took", "they are not harmless")
+			require.NotContains(t, reports[0].String(), "the slowest of these requests took", "they are not harmless")
 		})
 	}
 }
@@ -136,7 +136,7 @@ func TestRoutineLinesWithoutLevelsAreNotListed(t *testing.T) {
 func TestFilesThatAreNoLogsOfEtcdAreNamed(t *testing.T) {
 	t.Parallel()
 	all, packed := healthyWith(t, ""), log{"other.bin", "\xfdunknown\x00\x00\x04"}
-	require.Contains(t, explain(t, read(t, append(all, packed)), logs.Options{}), "other.bin has no lines about raft")
+	require.Contains(t, explain(t, read(t, append(all, packed)), logs.Options{}), "other.bin has no lines about Raft")
 
 	text := explain(t, read(t, append(all, log{"before.txt", "panic: boom\n"})), logs.Options{})
 	require.Contains(t, text, "One fatal error: `panic: boom` [before.txt:1]")
@@ -148,8 +148,8 @@ func TestWarningsWithoutALeader(t *testing.T) {
 	start := warning("info", `"newRaft aaaaaaaaaaaaaaa1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]"`)
 	for _, before := range []string{"", start} {
 		text := explain(t, read(t, []log{{"a.log", before + strings.Repeat(rejected, 453)}}), logs.Options{})
-		require.True(t, strings.HasPrefix(text, "The logs have 453 warnings or errors that this report cannot explain. "+
-			"The most frequent one is `rejected connection`, with the error `remote error: tls: internal error`.\n"), text)
+		require.True(t, strings.HasPrefix(text, "The logs contain 453 warnings or errors that this report cannot explain. "+
+			"The most frequent message is `rejected connection`, with the error `remote error: tls: internal error`.\n"), text)
 	}
 
 	_, err := read(t, []log{{"a.log", `{"level":"warn","caller":"operator/main.go:1","msg":"no licence"}`}}).Explain(logs.Options{})

@@ -20,10 +20,10 @@ func TestLocalTimesAcrossChangesOfTheCalendar(t *testing.T) {
 		"forward in America":  {"2026-03-08 01:59:59", "2026-03-08 03:00:01", "for 2.0 s", "put forward from 02:00 to 03:00"},
 		"back":                {"2026-10-25 02:59:59", "2026-10-25 02:00:01", "for 2.0 s", "put back from 03:00 to 02:00"},
 		"perhaps forward":     {"2026-03-29 01:40:00", "2026-03-29 03:10:00", "1 h 30 min", "an hour shorter than this report says"},
-		"perhaps back":        {"2026-10-25 02:40:00", "2026-10-25 02:20:00", "", "came twice"},
+		"perhaps back":        {"2026-10-25 02:40:00", "2026-10-25 02:20:00", "", "was repeated"},
 		"not a Sunday":        {"2026-03-28 01:59:59", "2026-03-28 03:00:01", "1 h", ""},
 		"back without a year": {"Okt 25 02:59:59", "Okt 25 02:00:01", "for 2 to 3 s", "put back"},
-		"28 days":             {"févr. 28 23:59:59", "mars 01 00:00:01", "for 2 to 3 s", "The report assumes 28."},
+		"28 days":             {"févr. 28 23:59:59", "mars 01 00:00:01", "for 2 to 3 s", "This report assumes 28 days."},
 		"29 days":             {" 2月 29 23:59:59", " 3月 01 00:00:01", "for 2 to 3 s", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -45,7 +45,7 @@ func TestLocalTimesAcrossChangesOfTheCalendar(t *testing.T) {
 			require.Contains(t, got, row.lasts)
 			require.Contains(t, got, row.note)
 			if row.note == "" {
-				require.NotContains(t, got, "the lines name no")
+				require.NotContains(t, got, "The timestamps have no")
 			}
 		})
 	}

@@ -169,7 +169,7 @@ func exports() map[string]func([]stored) string {
 	return all
 }
 
-var namesFile = regexp.MustCompile(`^(Read|Line numbers in|The last line of|The last error of) `)
+var namesFile = regexp.MustCompile(`^(This report is based on|Line numbers in|The last line of|The last error in) `)
 
 // essence returns the report of some logs without what depends on their form, and the messages of the lines that it cites.
 func essence(t *testing.T, all []log) (text string, cited []string) {
@@ -262,13 +262,13 @@ func TestCitedNumbersAreThoseOfTheFile(t *testing.T) {
 		}
 	}
 	text := explain(t, read(t, []log{{"a.json", exports()["Loki in one line"](newestFirst(all))}}), logs.Options{})
-	require.Contains(t, text, "the numbers in this report count the entries")
+	require.Contains(t, text, "The numbers in this report count entries")
 }
 
 func TestACutExportIsNoAllClear(t *testing.T) {
 	t.Parallel()
 	text := exports()["Grafana in one line"](newestFirst(plain(t, sample(t, "healthy-start/*"))))
-	require.ErrorContains(t, logs.NewReader().Read("a.json", strings.NewReader(text[:len(text)-40])), "the JSON is damaged or cut off")
+	require.ErrorContains(t, logs.NewReader().Read("a.json", strings.NewReader(text[:len(text)-40])), "the JSON is damaged or truncated")
 }
 
 func zipped(all ...log) string {
@@ -318,14 +318,14 @@ func TestFormsThatAreNotReadAreNamed(t *testing.T) {
 	}
 	database := strings.Repeat("\x00", 16) + "\xed\xda\x0c\xed"
 	for content, says := range map[string]string{
-		"\xfd7zXZ\x00\x00":                                 "packed with xz (unpack it with xz -dk FILE)",
-		zipped(log{"b.zst", "\x28\xb5\x2f\xfd"}):           "a/b.zst: it is packed with zstd",
+		"\xfd7zXZ\x00\x00":                                 "compressed with xz (unpack it with xz -dk FILE)",
+		zipped(log{"b.zst", "\x28\xb5\x2f\xfd"}):           "a/b.zst: it is compressed with zstd",
 		forms["gzip"]("LPKSHHRH\x00"):                      "journalctl --file",
 		database:                                           "not a log, but a bbolt database",
-		"\x04\x00\x00\x00\x00\x00\x00\x84\x08\x04\x10\x00": "write-ahead file",
+		"\x04\x00\x00\x00\x00\x00\x00\x84\x08\x04\x10\x00": "WAL file",
 		zipped(log{"[Content_Types].xml", "<a>"}):          "save it as CSV",
-		zipped(log{"b.log", "text"})[:40]:                  "damaged or cut off",
-		deep:                                               "packed too many times",
+		zipped(log{"b.log", "text"})[:40]:                  "damaged or truncated",
+		deep:                                               "too many nested layers",
 	} {
 		require.True(t, logs.MayBeLog([]byte(content)), says)
 		_, err := logs.Accounts(sources([]log{{"a", content}}))

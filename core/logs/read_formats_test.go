@@ -19,7 +19,7 @@ import (
 )
 
 // places are the lines that a report names, and how many it read. They depend on the form.
-var places = regexp.MustCompile(` \[[^\]]*:\d+[^\]]*\]|- Read .*`)
+var places = regexp.MustCompile(` \[[^\]]*:\d+[^\]]*\]|- This report is based on .*`)
 
 // each writes every line in another form. at is the line's own time.
 func each(change func(line string, at time.Time) string) func(string) string {
@@ -153,7 +153,7 @@ func TestEveryFormGivesTheSameReport(t *testing.T) {
 				}
 				want := want
 				if name == "k3s" { // It has no etcdctl.
-					want = regexp.MustCompile(" Once the writes pause, .*").ReplaceAllString(want, "")
+					want = regexp.MustCompile(" Once writes pause, .*").ReplaceAllString(want, "")
 				}
 				require.Equal(t, want, places.ReplaceAllString(withoutSeen(explain(t, read(t, all), logs.Options{})), ""))
 			})
@@ -207,7 +207,7 @@ func TestAMissingLogIsNamed(t *testing.T) {
 	for _, missing := range []int{0, 1, 2} {
 		all := sample(t, "leader-killed/*")
 		text := explain(t, read(t, slices.Delete(all, missing, missing+1)), logs.Options{})
-		require.Contains(t, text, fmt.Sprintf("What etcd-%d saw: its log is missing.", missing+1))
+		require.Contains(t, text, fmt.Sprintf("What etcd-%d saw, because its log is missing.", missing+1))
 		require.Contains(t, text, "no leader for 1.4 s")
 		require.Contains(t, text, "etcd-1 became the leader at 16:06:16.75")
 	}
@@ -220,11 +220,11 @@ func TestAStopThatNobodyNoted(t *testing.T) {
 	for pattern, says := range map[string][]string{
 		"leader-killed/*": {
 			"The leader, etcd-2, stopped suddenly, so the cluster had no leader for at least 1.0 s.",
-			"stopped suddenly between 16:06:08.286 and 16:06:24.400", "etcd-2 was away for up to 16.1 s",
-			"Why etcd-2 stopped: killed, out of memory, a power cut or",
+			"stopped suddenly between 16:06:08.286 and 16:06:24.400", "etcd-2 was down for up to 16.1 s",
+			"Why etcd-2 stopped. The process may have been killed, run out of memory, or exited with an error that was logged elsewhere, or the host may have lost power",
 		},
 		"two-of-three-down/etcd-3*": {
-			"The leader, etcd-3, could not reach a majority, so no write could succeed for at least 14.3 s.",
+			"The leader, etcd-3, could not reach a quorum, so no write could succeed for at least 14.3 s.",
 			"Whether the members that etcd-3 could not reach were down or cut off.", "Check the network between the members",
 		},
 		"two-of-three-down/*": {"etcd-2 stopped suddenly while etcd-1 was down, so no write could succeed for at least 14.3 s."},
@@ -255,10 +255,10 @@ func TestClocksThatDisagreeAreAligned(t *testing.T) {
 		ahead  time.Duration
 		says   string
 	}{
-		"ahead":             {2, 42 * time.Second, "The clock of etcd-3 is 42 s ahead of the others"},
-		"behind":            {2, -7 * time.Second, "The clock of etcd-3 is 7.0 s behind the others"},
-		"the new leader's":  {0, 2 * time.Minute, "The clock of etcd-1 is 2 min ahead of the others"},
-		"another time zone": {2, 2 * time.Hour, "The log of etcd-3 is in another time zone, 2 h ahead of the others"},
+		"ahead":             {2, 42 * time.Second, "The clock of etcd-3 is 42 s ahead of the other members' clocks"},
+		"behind":            {2, -7 * time.Second, "The clock of etcd-3 is 7.0 s behind the other members' clocks"},
+		"the new leader's":  {0, 2 * time.Minute, "The clock of etcd-1 is 2 min ahead of the other members' clocks"},
+		"another time zone": {2, 2 * time.Hour, "The log of etcd-3 is in another time zone, 2 h ahead of the other logs"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -269,7 +269,7 @@ func TestClocksThatDisagreeAreAligned(t *testing.T) {
 			got := places.ReplaceAllString(withoutSeen(explain(t, read(t, all), logs.Options{})), "")
 			require.Contains(t, got, row.says)
 			require.Equal(t, strings.Split(want, "\n")[0], strings.Split(got, "\n")[0])
-			require.Contains(t, got, "etcd-1 won term 3 at 16:06:16.75")
+			require.Contains(t, got, "etcd-1 won the election for term 3 at 16:06:16.75")
 		})
 	}
 }

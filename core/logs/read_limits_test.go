@@ -61,7 +61,7 @@ func TestEndlessLogsAreRefused(t *testing.T) {
 		"a gzip bomb": {&endless{part: always(packed.String()), parts: 200}, "more than 20 million lines in one file"},
 		"members":     {&endless{part: func(i int) string { return lineAt(i, `"%x became leader at term 2"`, 1<<40+i) }, parts: 9000}, "line 501: more than 500 members"},
 		"terms":       {&endless{part: func(i int) string { return lineAt(3600*i, `"%s became leader at term %d"`, id, i+1) }, parts: 200_000}, "more than 100000 terms"},
-		"jumps back":  {&endless{part: func(i int) string { return lineAt(-9*i, `"a"`) + lineAt(1-9*i, `"a"`) }, parts: 200_000}, "jumps back in time"},
+		"jumps back":  {&endless{part: func(i int) string { return lineAt(-9*i, `"a"`) + lineAt(1-9*i, `"a"`) }, parts: 200_000}, "backward jumps in time"},
 		"long names":  {&endless{part: always(lineAt(0, `"starting an etcd server","name":"%s"`, strings.Repeat("a", 1<<19))), parts: 1000}, "more than 128 MiB of names"},
 	} {
 		t.Run(name, func(t *testing.T) { // One after the other, because they need memory.
@@ -70,7 +70,7 @@ func TestEndlessLogsAreRefused(t *testing.T) {
 				r = logs.NewReader()
 			}
 			require.ErrorContains(t, r.Read("endless", row.log), row.says)
-			require.Contains(t, explain(t, r, logs.Options{}), "a part of the logs could not be read")
+			require.Contains(t, explain(t, r, logs.Options{}), "part of the logs could not be read")
 		})
 	}
 }
@@ -98,8 +98,8 @@ func TestLongListsOfTermsAreShortened(t *testing.T) {
 		lost.WriteString(lineAt(i, `"bbbbbbbbbbbbbbb2 [logterm: 1, index: 1] sent MsgVote request to %s at term %d"`, id, i))
 	}
 	text := explain(t, read(t, []log{{"a.log", lost.String()}}), logs.Options{})
-	require.Contains(t, text, "in terms 3, 4, 5, 6, 7, ..., 1995, 1996, 1997, 1998 and 1999 and")
-	require.Contains(t, text, "The votes were split in 1987 more terms.")
+	require.Contains(t, text, "in terms 3, 4, 5, 6, 7, ..., 1995, 1996, 1997, 1998 and 1999 but")
+	require.Contains(t, text, "The vote was split in 1987 more terms.")
 	require.Less(t, len(text), 5000)
 
 	_, err := read(t, []log{{"a.log", won.String()}}).Script(1, logs.Options{})

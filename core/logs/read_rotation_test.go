@@ -76,7 +76,7 @@ func TestOthersShowAStopBetweenTwoLogs(t *testing.T) {
 	all = append(all, log{"etcd-2-now.log", strings.Join(lines[again+1:], "")})
 	text := explain(t, read(t, all), logs.Options{})
 	require.Contains(t, text, "etcd-2, the leader of term 2, stopped suddenly at 16:06:15.340")
-	require.Contains(t, text, "etcd-2 was away for 9.1 s")
+	require.Contains(t, text, "etcd-2 was down for 9.1 s")
 }
 
 // Kubernetes deletes the oldest parts of a log. What is left of etcd-2's ends while it leads, and begins again when it hears of the next leader.
@@ -90,9 +90,9 @@ func TestALeaderHearsLateThatItWasReplaced(t *testing.T) {
 	stop := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, `"ts":"2026-12-18T16:06:2`) })
 	text := explain(t, read(t, []log{{"0.log", strings.Join(lines[:stop], "")}, {"1.log", strings.Join(lines[again:], "")}}), logs.Options{})
 	require.NotContains(t, text, "0 ms")
-	require.Contains(t, text, "etcd-1 replaced etcd-2 as the leader, but these logs do not say why, or how long there was none.")
-	require.Contains(t, text, "**16:06:24.450 etcd-1 leads a new term.**")
-	require.Contains(t, text, "- Add the logs of etcd-1 and etcd-3 from the same minutes")
+	require.Contains(t, text, "etcd-1 replaced etcd-2 as the leader, but these logs do not show why, or how long the cluster was without a leader.")
+	require.Contains(t, text, "**16:06:24.450 etcd-1 became the leader in a new term.**")
+	require.Contains(t, text, "- Add the logs of etcd-1 and etcd-3 for the same time period")
 }
 
 // kubectl logs --tail can begin while a process starts and repeats old changes of the membership.
@@ -145,7 +145,7 @@ func TestAMixtureWithClocksThatDisagree(t *testing.T) {
 	}
 	text := explain(t, read(t, []log{{"all.log", strings.Join(lines, "")}}), logs.Options{})
 	require.Contains(t, text, "The leader, etcd-2, stopped, so")
-	require.Contains(t, text, "The clock of etcd-3 is 3.0 s ahead of the others")
+	require.Contains(t, text, "The clock of etcd-3 is 3.0 s ahead of the other members' clocks")
 	require.NotContains(t, text, "etcd-1 stopped")
 	require.NotContains(t, text, "etcd-3 stopped")
 }

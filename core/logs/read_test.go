@@ -24,7 +24,7 @@ func TestMissingNamesOnlyTheFirstLogs(t *testing.T) {
 	require.Len(t, missing, 11)
 	require.Contains(t, missing[9].Text, "open 10.log: permission denied")
 	require.Equal(t, "The same happened with 2 other logs.", missing[10].Text)
-	require.Equal(t, []logs.Claim{{Text: "A part of 12 logs is missing here, because reading it failed."}}, r.Missing(logs.Options{Anonymous: true}))
+	require.Equal(t, []logs.Claim{{Text: "Part of 12 logs could not be read, and is missing from this report."}}, r.Missing(logs.Options{Anonymous: true}))
 }
 
 func TestReportSaysWhichLogsAreMissing(t *testing.T) {
@@ -46,7 +46,7 @@ func TestUnreadLogsLeaveRoomForTrouble(t *testing.T) {
 	denied := logs.Source{Open: func() (io.Reader, error) { return nil, errors.New("open 0.log: permission denied") }}
 	r.ReadAll([]logs.Source{denied, denied})
 	text := explain(t, r, logs.Options{})
-	require.Contains(t, text, "2 logs could not be read to the end, so this report may miss something.\n")
+	require.Contains(t, text, "2 logs could not be read to the end, so this report may be incomplete.\n")
 }
 
 // A client's write of /b fails after 3 s, at 10:00:09. Slow writes of other keys within the same second
@@ -56,7 +56,7 @@ func TestFailedWriteThatWasApplied(t *testing.T) {
 	const (
 		leads  = `{"level":"info","ts":"2026-12-18T10:00:00.000Z","msg":"918d434a0ff36a1c became leader at term 2"}` + "\n"
 		failed = `{"level":"info","ts":"2026-12-18T10:00:09.000Z","msg":"request stats","time spent":"3s","response type":"/etcdserverpb.KV/Put","response size":0,"request content":"key:\"/b\" value_size:64 "}` + "\n"
-		after  = "was written after all"
+		after  = "was written anyway"
 	)
 	applied := func(clock, key string) string {
 		return fmt.Sprintf(`{"level":"warn","ts":"2026-12-18T10:00:%sZ","msg":"apply request took too long","took":"200ms","request":"header:<ID:7 > put:<key:\"%s\" value_size:64 >"}`+"\n", clock, key)

@@ -13,7 +13,7 @@ import (
 )
 
 // ErrNoRaft is returned if no file has a line about raft.
-var ErrNoRaft = errors.New("found no etcd log lines about raft (expected lines such as \"8e9e05c52164694d became leader at term 2\", in a log of etcd 2.2 or later)")
+var ErrNoRaft = errors.New("found no etcd log lines about Raft (expected lines such as \"8e9e05c52164694d became leader at term 2\", in a log from etcd 2.2 or later)")
 
 // Reader reads logs and keeps what they say about raft, disks and members.
 type Reader struct {
@@ -86,11 +86,11 @@ const listedNoLogsMax = 3
 
 func (r *Reader) unreadLogs(o Options) []Claim {
 	if o.Anonymous && len(r.logs.ReadErrors) > 0 { // The errors contain file names, so give only their number.
-		return []Claim{{Text: fmt.Sprintf("A part of %s is missing here, because reading it failed.", english.CountInProse(len(r.logs.ReadErrors), "log"))}}
+		return []Claim{{Text: fmt.Sprintf("Part of %s could not be read, and is missing from this report.", english.CountInProse(len(r.logs.ReadErrors), "log"))}}
 	}
 	var all []Claim
 	for _, err := range r.logs.ReadErrors[:min(len(r.logs.ReadErrors), listedReadErrorsMax)] {
-		all = append(all, Claim{Text: "A part of the logs is missing here, because reading it failed: " + wording.QuoteError(err)})
+		all = append(all, Claim{Text: "Part of the logs could not be read, and is missing from this report: " + wording.QuoteError(err)})
 	}
 	if more := len(r.logs.ReadErrors) - len(all); more > 0 {
 		all = append(all, Claim{Text: fmt.Sprintf("The same happened with %s.", english.CountInProse(more, "other log"))})

@@ -217,7 +217,7 @@ func (r *Report) passages(script func(*analysis.LeaderGap) string) recording.Rep
 		}
 	}
 	if r.Omitted > 0 {
-		add(recording.Passage{Kind: recording.Note, Text: fmt.Sprintf("%d less harmful incidents are left out.", r.Omitted)})
+		add(recording.Passage{Kind: recording.Note, Text: fmt.Sprintf("%d less serious incidents are not shown.", r.Omitted)})
 	}
 	list("Lines that this report cannot explain", r.Unexplained)
 	list("Leaders", r.Leaders)

@@ -17,6 +17,6 @@ func TestOnlyWhatTheLinesDoNotProveIsAGuess(t *testing.T) {
 	claims := reports[0].Incidents[0].Claims
 	require.True(t, slices.ContainsFunc(claims, func(c logs.Claim) bool { return c.Guess }))
 	for _, c := range claims {
-		require.Equal(t, strings.Contains(c.Text, "Probably"), c.Guess, c.Text)
+		require.Equal(t, strings.Contains(c.Text, "probably"), c.Guess, c.Text)
 	}
 }

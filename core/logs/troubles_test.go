@@ -21,17 +21,17 @@ func TestTroublesAreExplained(t *testing.T) {
 		says, never    []string
 	}
 	certificates := want{
-		cause: "peer-certificate-name", verdict: "and so got no majority",
-		says: []string{"valid for 192.0.2.9, not 127.0.0.1", "Issue a new certificate", "etcd-3 campaigned in vain"}, never: []string{"stopped", "Start etcd", "Bring back"},
+		cause: "peer-certificate-name", verdict: "and therefore could not win an election",
+		says: []string{"valid for 192.0.2.9, not 127.0.0.1", "Issue a new certificate", "etcd-3 could not win an election.**"}, never: []string{"stopped", "Start etcd", "Bring back"},
 	}
 	quota := want{cause: "database-full", verdict: "reached its quota", says: []string{"`etcdserver: no space`", " defrag ", "alarm disarm"}, never: []string{"disk"}}
 	rows := map[string]want{
 		"added-member-never-started-3.4": {
-			cause: "added-member-missing", verdict: "Adding S2 as a voter cost the cluster its majority",
+			cause: "added-member-missing", verdict: "Adding S2 as a voter cost the cluster its quorum",
 			says: []string{"Start S2 at 127.0.0.1:21304", "--learner"}, never: []string{"--force-new-cluster", "S2 stopped", "connections broke", "process was gone"},
 		},
 		"alone-from-start-3.4": {
-			cause: "no-majority", verdict: "etcd-2 and etcd-3 refused connections, so etcd-1 got no majority",
+			cause: "no-majority", verdict: "etcd-2 and etcd-3 refused connections, so etcd-1 could not win an election",
 			says: []string{"Start etcd-2 and etcd-3"}, never: []string{"lost its leader", "--election-timeout", "stopped", "Restore"},
 		},
 		"already-bootstrapped-3.4": {
@@ -39,34 +39,34 @@ func TestTroublesAreExplained(t *testing.T) {
 			says: []string{"has already been bootstrapped", replace}, never: []string{restore, "Bring back"},
 		},
 		"cluster-id-mismatch-3.4": {
-			cause: "cluster-id-mismatch", verdict: "etcd-1 founded a cluster of its own",
+			cause: "cluster-id-mismatch", verdict: "etcd-1 bootstrapped a cluster of its own",
 			says: []string{replace, "etcd-3 became the leader"}, never: []string{"etcd-1 became the leader", "Bring back"},
 		},
 		"database-file-lost-3.4": {
 			cause: "database-missing", verdict: "etcd-1 could not start",
-			says: []string{restore, "Nobody leads"}, never: []string{replace, "became the leader", "says `panic: runtime error"},
+			says: []string{restore, "The cluster has no leader at the end"}, never: []string{replace, "became the leader", "says `panic: runtime error"},
 		},
 		"follower-down-3.4": {
 			cause: "member-down", verdict: "etcd-1 stopped suddenly at 01:41:09.", working: true,
-			says: []string{"no other voter may fail", "Bring back etcd-1", "Find out why etcd-1 stopped"}, never: []string{"no leader", "no majority"},
+			says: []string{"cannot afford to lose another voter", "Bring back etcd-1", "Find out why etcd-1 stopped"}, never: []string{"no leader", "no contact", "no quorum", "no majority"},
 		},
 		"followers-frozen-3.5": {
-			cause: "no-majority", verdict: "could not reach a majority", working: true,
-			says: []string{"Probably etcd-1 and etcd-3 froze", "Find out what froze etcd-1 and etcd-3"}, never: []string{"dropped packets"},
+			cause: "no-majority", verdict: "could not reach a quorum", working: true,
+			says: []string{"etcd-1 and etcd-3 probably froze", "Find out what froze etcd-1 and etcd-3"}, never: []string{"dropped packets"},
 		},
 		"forced-new-cluster-3.6": {
-			cause: "no-majority", verdict: "lost its majority with etcd-2 and etcd-3", working: true,
-			says:  []string{"etcd-1 was started with `--force-new-cluster`", "Take `--force-new-cluster` out"},
-			never: []string{"still missing", "Bring back", "could not have lost", "Replace a dead member"},
+			cause: "no-majority", verdict: "lost quorum when it lost etcd-2 and etcd-3", working: true,
+			says:  []string{"etcd-1 was started with `--force-new-cluster`", "Remove `--force-new-cluster` from"},
+			never: []string{"still missing", "Bring back", "losing one more voter", "Replace a dead member"},
 		},
 		"learner-never-started-3.6": {
-			cause: "member-down", verdict: "S4 was added and never answered", working: true,
+			cause: "member-down", verdict: "S4 was added to the cluster but never responded", working: true,
 			says: []string{"Start S4 at 127.0.0.1:27428"}, never: []string{"Bring back", "stopped"},
 		},
-		"nospace-silent-3.7": {cause: "database-full", verdict: "reached its quota", says: []string{"had 1.6 MB, and its quota was 1.5 MB", "endpoint status", " defrag "}},
+		"nospace-silent-3.7": {cause: "database-full", verdict: "reached its quota", says: []string{"was 1.6 MB, and the quota was 1.5 MB", "endpoint status", " defrag "}},
 		"leader-killed-console-3.7": {
 			cause: "leader-stopped", verdict: "The leader, etcd-3, stopped suddenly, so the cluster had no leader for 1.1 s", working: true,
-			says: []string{"one write through etcd-2 failed", "Bring back etcd-3"}, never: []string{"do not say why", "Add the log"},
+			says: []string{"one write through etcd-2 failed", "Bring back etcd-3"}, never: []string{"do not show why", "Add the log"},
 		},
 		"nospace-3.4":                        quota,
 		"nospace-3.7":                        quota,
@@ -74,18 +74,18 @@ func TestTroublesAreExplained(t *testing.T) {
 		"peer-certificate-wrong-address-3.7": certificates,
 		"removed-member-restarts-3.4": {
 			cause: "member-removed", verdict: "etcd-1 had been removed", working: true,
-			says: []string{"ended with an error twice", "Disable the service"}, never: []string{"suddenly", "without a word", "Out of memory", "Bring back"},
+			says: []string{"exited with an error twice", "Disable the service"}, never: []string{"suddenly", "no shutdown message", "Out of memory", "Bring back"},
 		},
 		"told-to-stop-loop-3.4": {
 			cause: "restart-loop", verdict: "Something outside etcd kept stopping etcd-1",
-			says: []string{"3 times", "liveness probe", "Nobody leads"}, never: []string{"became the leader", "restore", "--election-timeout"},
+			says: []string{"3 times", "liveness probe", "The cluster has no leader at the end"}, never: []string{"became the leader", "restore", "--election-timeout"},
 		},
 		"wal-damaged-3.4": {
-			cause: "wal-damaged", verdict: "damaged write-ahead log",
-			says: []string{"`walpb: crc mismatch`", "ended with an error twice", restore}, never: []string{replace, "became the leader", "was away"},
+			cause: "wal-damaged", verdict: "the WAL was damaged",
+			says: []string{"`walpb: crc mismatch`", "exited with an error twice", restore}, never: []string{replace, "became the leader", "was down"},
 		},
 		"wiped-member-rejoins-3.4": {
-			cause: "raft-log-lost", verdict: "the data folder was wiped", working: true,
+			cause: "raft-log-lost", verdict: "the data directory was wiped", working: true,
 			says: []string{"tocommit(13) is out of range", replace}, never: []string{restore, "Bring back"},
 		},
 	}

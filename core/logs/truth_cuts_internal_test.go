@@ -77,7 +77,7 @@ func TestHealthyClustersStayQuiet(t *testing.T) {
 			require.Empty(t, report.Causes, about)
 			require.Empty(t, report.Unexplained, about)
 			for _, advice := range report.Next {
-				require.Regexp(t, "^(Next time, hand over|Check that you meant .* to start empty|Take care with the data|If the stop was not planned)", advice.Text, about)
+				require.Regexp(t, "^(Next time, transfer leadership|[^.]* started with no data, so check that this was intended|Protect the data|If the stop was not planned)", advice.Text, about)
 			}
 			for _, claim := range report.Summary {
 				require.NotEqual(t, recording.Risk, claim.Status, about)

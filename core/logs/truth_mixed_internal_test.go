@@ -13,7 +13,7 @@ import (
 	"glassraft/tools/suite"
 )
 
-const mixedNote = "may mix several members"
+const mixedNote = "may mix lines from several members"
 
 // merged returns the cut as one file that is sorted by time. With prefixes, each line begins with the name of its log.
 func (c cut) merged(prefixes bool) cut {
@@ -44,7 +44,7 @@ func (c cut) reports(t *testing.T) (causes []string, text string) {
 // hasSeveralWriters reports whether a cluster's logs are those of more than one member.
 func (tr *truth) hasSeveralWriters() bool { return len(tr.logs) > 1 && len(tr.names) > 1 }
 
-var destructiveAdvice = regexp.MustCompile("data folder aside|snapshot restore|once with `--force-new-cluster`")
+var destructiveAdvice = regexp.MustCompile("move its data aside|snapshot restore|once with `--force-new-cluster`")
 
 // Without the lines about a slow disk or a pause, which name no member, a report knows less about why a leader was lost.
 var vaguerCauses = map[string][]string{analysis.IDSlowDisk: {analysis.IDLeaderLost}, analysis.IDLeaderFrozen: {analysis.IDLeaderLost}}
@@ -65,7 +65,7 @@ func TestMixedLogsShowNoOtherFailures(t *testing.T) {
 			causes, text := whole.merged(false).reports(t)
 			require.Subset(t, allowed, causes, text)
 			require.Contains(t, text, "all.log "+mixedNote)
-			require.Contains(t, text, "Give each member's log as a file of its own")
+			require.Contains(t, text, "Provide a separate log file for each member")
 			require.NotRegexp(t, destructiveAdvice, text)
 			tr.check(t, whole.merged(false))
 			r := whole.merged(false).read(t)

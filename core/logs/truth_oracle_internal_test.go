@@ -201,42 +201,42 @@ type saying struct {
 
 var sentenceRules = []sentenceRule{
 	{pattern: `NAME became the leader at TIME`, holds: (*oracle).tookOver},
-	{pattern: `NAME (?:won|led) term TERM (?:at|from) TIME`, holds: (*oracle).tookOver},
+	{pattern: `NAME (?:won the election for|was the leader of) term TERM (?:at|from) TIME`, holds: (*oracle).tookOver},
 	{pattern: `^Term TERM: NAME, from TIME`, holds: (*oracle).tookOver},
-	{pattern: `NAME (?:became the leader at .* no later election|is the last leader|leads[.,]|leads$)`, holds: func(o *oracle, s saying) bool { return o.leadsAtEnd(s.name) }},
-	{pattern: `Nobody leads|could succeed from \S+ on|no \w+ until the end`, holds: func(o *oracle, _ saying) bool {
+	{pattern: `NAME (?:became the leader at .* No later election|is the last leader|leads[.,]|leads$)`, holds: func(o *oracle, s saying) bool { return o.leadsAtEnd(s.name) }},
+	{pattern: `has no leader at the end|could succeed from \S+ onward|no \w+ until the end`, holds: func(o *oracle, _ saying) bool {
 		return anyTouches(o.outages(), o.lastSeen(), o.end()+closeDelay)
 	}},
-	{pattern: `(?:(?:had|^[0-9:.]+) no (?:leader|working leader|majority)|without a working leader|[Nn]o write could succeed) for LENGTH`, holds: func(o *oracle, s saying) bool {
+	{pattern: `(?:(?:had|^[0-9:.]+) no (?:leader|working leader|quorum)|without a working leader|[Nn]o write could succeed) for LENGTH`, holds: func(o *oracle, s saying) bool {
 		return o.lasted(s, o.outages(), 0)
 	}},
-	{pattern: `without a working one for LENGTH altogether`, holds: func(o *oracle, s saying) bool {
+	{pattern: `no working leader for a total of LENGTH`, holds: func(o *oracle, s saying) bool {
 		total := record.Time(0)
 		for _, outage := range o.outages()[1:] {
 			total += min(outage.to, o.end()) - min(outage.from, o.end())
 		}
 		return s.low <= total+2*o.slack()
 	}},
-	{pattern: `NAME was away for LENGTH`, holds: func(o *oracle, s saying) bool {
+	{pattern: `NAME was down for LENGTH`, holds: func(o *oracle, s saying) bool {
 		return o.lasted(s, between(o.find(s.name, "runs", "strays")), closeDelay)
 	}},
 	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?(?:stopped|had stopped|shut down)\b`, holds: endedBy("killed", "signal", "error", "removal")},
 	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?stopped suddenly`, holds: endedBy("killed", "error")},
-	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?was told to stop`, holds: endedBy("signal")},
-	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?(?:ended with an error|failed to start|could not start)`, holds: endedBy("error", "removal")},
+	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?received a stop signal`, holds: endedBy("signal")},
+	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?(?:exited with an error|failed to start|could not start)`, holds: endedBy("error", "removal")},
 	{pattern: `NAME still thought it was the leader`, holds: had("frozen", "cut-off", "slow")},
 	{pattern: `NAME,? probably froze`, holds: had("frozen", "slow")},
-	{pattern: `Probably NAME (?:and \S+ )?froze`, holds: had("frozen")},
-	{pattern: `disk of (?:its leader, )?NAME(?:, took| was| may)`, holds: had("slow")},
+	{pattern: `NAME (?:and \S+ )?probably froze for a while`, holds: had("frozen")},
+	{pattern: `disk (?:write )?on (?:the leader, )?NAME(?:, took| was slow| may)`, holds: had("slow")},
 	{pattern: `NAME(?: was|, which had been) cut off`, holds: had("cut-off", "frozen", "slow", "strays")},
 	{pattern: `NAME was added`, holds: had("added")},
 	{pattern: `NAME was promoted`, holds: had("promoted")},
 	{pattern: `NAME(?: was removed|(?: \(\w+\))?, no longer a member)`, holds: had("removed")},
-	{pattern: `NAME started with another cluster id`, holds: had("strays")},
-	{pattern: `NAME still hears from no leader`, rare: true, holds: func(o *oracle, s saying) bool {
+	{pattern: `NAME started with a different cluster ID`, holds: had("strays")},
+	{pattern: `NAME still has no contact with a leader`, rare: true, holds: func(o *oracle, s saying) bool {
 		return anyTouches(append(o.outages(), o.find(s.name, "cut-off")...), o.end()-3*record.Second-o.slack(), o.end())
 	}},
-	{pattern: `it is off here|Switch on .--pre-vote`, holds: func(o *oracle, _ saying) bool { return slices.Contains(o.flags, "no-pre-vote") }},
+	{pattern: `Enable .--pre-vote`, holds: func(o *oracle, _ saying) bool { return slices.Contains(o.flags, "no-pre-vote") }},
 	{pattern: `\b0 ms`, holds: func(*oracle, saying) bool { return false }, rare: true},
 }
 

@@ -12,10 +12,10 @@ import (
 // stopPhrases say how an absence came about.
 var stopPhrases = [...]string{
 	analysis.EndUnknown:      "stopped",
-	analysis.EndSignal:       "was told to stop",
-	analysis.EndError:        "ended with an error",
-	analysis.EndFailedStart:  "ended with an error",
-	analysis.EndRemoval:      "shut down after its removal",
+	analysis.EndSignal:       "received a stop signal",
+	analysis.EndError:        "exited with an error",
+	analysis.EndFailedStart:  "exited with an error",
+	analysis.EndRemoval:      "shut down after being removed",
 	analysis.EndClosing:      "shut down",
 	analysis.EndOrderly:      "shut down",
 	analysis.EndSudden:       "stopped suddenly",
@@ -30,26 +30,26 @@ func stopPhrase(a *analysis.Absence) string { return stopPhrases[a.Ending] }
 func (w *reportWriter) explainStop(a *analysis.Absence, subject string) []Claim {
 	switch {
 	case a.Failed():
-		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s ended with an error: %s.", subject, w.Quote(a.Exit.Text))}
+		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s exited with an error: %s.", subject, w.Quote(a.Exit.Text))}
 	case a.Ending == analysis.EndSignal:
-		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s was told to stop at %s by the signal %s.", subject, w.FormatTime(a.Exit.At, a.Exit.Coarse), w.Quote(a.Exit.Text))}
+		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s received a stop signal at %s: %s.", subject, w.FormatTime(a.Exit.At, a.Exit.Coarse), w.Quote(a.Exit.Text))}
 	case a.TimedOut():
-		return []Claim{w.claim([]*fact.Fact{a.Disconnect}, "Connections to %s got no answer. These logs cannot tell whether it was cut off, frozen or switched off.", subject)}
+		return []Claim{w.claim([]*fact.Fact{a.Disconnect}, "Connections to %s got no response. These logs do not show whether it was cut off, frozen or powered off.", subject)}
 	case a.Unseen():
 		return []Claim{w.claim([]*fact.Fact{a.Fault}, "%s refused connections at %s, and no earlier line shows it running.", subject, w.FormatTime(a.Fault.At, a.Fault.Coarse))}
 	case a.Ending == analysis.EndRemoval:
 		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s shut down at %s, as a removed member does.", subject, w.FormatTime(a.From, a.Exit.Coarse))}
 	case a.Ending == analysis.EndClosing:
-		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s shut down at %s; its log does not say why.", subject, w.FormatTime(a.From, a.Exit.Coarse))}
+		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s shut down at %s. Its log does not show why.", subject, w.FormatTime(a.From, a.Exit.Coarse))}
 	}
-	sign := "its log does not say how"
+	sign := "its log does not show how it stopped"
 	switch {
 	case a.Ending == analysis.EndSudden:
-		sign = "its log ends without a word"
+		sign = "its log ends with no shutdown message or fatal error"
 	case a.BeganEarlier():
 		sign = "connections to it failed"
 	case a.Ending == analysis.EndOrderly:
-		sign = "it closed its connections in good order"
+		sign = "it closed its connections gracefully"
 	case a.Disconnect != nil:
 		sign = "its connections broke"
 	}
@@ -62,7 +62,7 @@ func (w *reportWriter) explainStop(a *analysis.Absence, subject string) []Claim 
 	}
 	claims := []Claim{w.claim([]*fact.Fact{a.Last, a.Disconnect}, "%s %s %s %s: %s.", subject, stopPhrase(a), at, w.FormatTime(a.From, a.Disconnect.Coarse), sign)}
 	if a.HostWasUp() {
-		claims = append(claims, w.claim([]*fact.Fact{a.Fault}, "The host of %s still answered, but refused connections: the process was gone, not the network.", a.Member.Name))
+		claims = append(claims, w.claim([]*fact.Fact{a.Fault}, "The host of %s was still reachable but refused connections, so the process was gone, rather than cut off by the network.", a.Member.Name))
 	}
 	return claims
 }
@@ -71,26 +71,26 @@ func (w *reportWriter) explainStop(a *analysis.Absence, subject string) []Claim 
 func (w *reportWriter) explainReturn(a *analysis.Absence) []Claim {
 	switch f := w.Cluster.OwnClusterStartDuring(a); {
 	case f != nil:
-		return []Claim{w.claim([]*fact.Fact{f}, "At %s, %s started with another cluster id. It had founded a cluster of its own, so for this one it stayed away.", w.FormatTime(f.At, f.Coarse), a.Member.Name)}
+		return []Claim{w.claim([]*fact.Fact{f}, "At %s, %s started with a different cluster ID. It had bootstrapped a cluster of its own, so it was still missing from this cluster.", w.FormatTime(f.At, f.Coarse), a.Member.Name)}
 	case slices.Contains(w.Cluster.Shutdown, a) || !a.Returned && (a.Ending == analysis.EndRemoval || a.Unseen()):
 		return nil
 	case !a.Returned:
-		return []Claim{w.claim(nil, "%s does not come back in these logs.", a.Member.Name)}
+		return []Claim{w.claim(nil, "These logs do not show %s coming back.", a.Member.Name)}
 	case a.EndedEarlier:
 		return []Claim{w.claim(nil, "%s was running again by %s.", a.Member.Name, w.FormatTime(a.To, false))}
 	case a.Unseen():
-		return []Claim{w.claim([]*fact.Fact{a.Contact}, "%s was running from %s.", a.Member.Name, w.FormatTime(a.To, false))}
+		return []Claim{w.claim([]*fact.Fact{a.Contact}, "%s was running from %s onward.", a.Member.Name, w.FormatTime(a.To, false))}
 	case a.TimedOut():
 		return []Claim{w.claim([]*fact.Fact{a.Contact}, "%s could be reached again at %s.", a.Member.Name, w.FormatTime(a.To, false))}
 	}
 	later := w.Cluster.AbsencesStartingIn(a.To, w.Cluster.End)
 	if i := slices.IndexFunc(later, func(next *analysis.Absence) bool { return next != a && next.Member == a.Member }); i >= 0 && later[i].Ending == analysis.EndFailedStart && a.Contact == nil {
-		return []Claim{w.claim([]*fact.Fact{later[i].Exit}, "The next start of %s, at %s, failed.", a.Member.Name, w.FormatTime(a.To, later[i].Exit.Coarse))}
+		return []Claim{w.claim([]*fact.Fact{later[i].Exit}, "The next attempt to start %s, at %s, failed.", a.Member.Name, w.FormatTime(a.To, later[i].Exit.Coarse))}
 	}
 	away := wording.FormatDuration(a.To - a.From)
 	switch {
 	case a.To-a.From < record.Millisecond: // The log has only whole seconds, or no times.
-		return []Claim{w.claim(nil, "%s started again at %s.", a.Member.Name, w.FormatTime(a.To, true))}
+		return []Claim{w.claim(nil, "%s restarted at %s.", a.Member.Name, w.FormatTime(a.To, true))}
 	case a.HasUnknownStart():
 		away = "up to " + away
 	case a.BeganEarlier():
@@ -98,7 +98,7 @@ func (w *reportWriter) explainReturn(a *analysis.Absence) []Claim {
 	}
 	f := w.Cluster.RejoinFact(a)
 	if f == nil || f == a.Contact {
-		return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s, until %s.", a.Member.Name, away, w.FormatTime(a.To, false))}
+		return []Claim{w.claim([]*fact.Fact{f}, "%s was down for %s, until %s.", a.Member.Name, away, w.FormatTime(a.To, false))}
 	}
-	return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s: it started again at %s and %s from %s.", a.Member.Name, away, w.FormatTime(a.To, f.Coarse), w.RolePhrase(f), w.FormatTime(f.At, f.Coarse))}
+	return []Claim{w.claim([]*fact.Fact{f}, "%s was down for %s: it restarted at %s and %s from %s.", a.Member.Name, away, w.FormatTime(a.To, f.Coarse), w.RolePhrase(f), w.FormatTime(f.At, f.Coarse))}
 }

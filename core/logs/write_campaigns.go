@@ -15,14 +15,14 @@ import (
 func (w *reportWriter) describeAddition(f *analysis.Finding, a *analysis.Addition) description {
 	name := f.Members[0].Name
 	if f.Over {
-		return summaryOnly(w.claim(f.Lines, "Adding %s as a voter before it ran cost the cluster its majority for %s.", name, wording.FormatDuration(a.Repaired.From-a.Added.At)))
+		return summaryOnly(w.claim(f.Lines, "Adding %s as a voter before it was running cost the cluster its quorum for %s.", name, wording.FormatDuration(a.Repaired.From-a.Added.At)))
 	}
-	return summaryOnly(w.claim(f.Lines, "Adding %s as a voter cost the cluster its majority, because the new member never answered.", name))
+	return summaryOnly(w.claim(f.Lines, "Adding %s as a voter cost the cluster its quorum, because the new member never responded.", name))
 }
 
 // describeIgnoredCandidate describes a member that keeps asking for the vote of one that has a leader.
 func (w *reportWriter) describeIgnoredCandidate(f *analysis.Finding) description {
-	const text = "%s heard from no leader and kept asking for votes%s, although %s had one."
+	const text = "%s had no contact with a leader and kept asking for votes%s, although %s had a leader."
 	return summaryOnly(w.claim(f.Lines, text, f.Members[0].Name, w.Span(f.Lines), w.Cluster.ByID[f.Lines[0].Member].Name))
 }
 
@@ -34,34 +34,34 @@ func (w *reportWriter) describeCampaign(c *analysis.Campaign) description {
 	}
 	peers, reasons := c.PeersBy()
 	clauses := analysis.Map(reasons, func(r analysis.SilenceReason) string { return w.ListPeers(peers[r]) + " " + silencePhrases[r] })
-	result := fmt.Sprintf("got no majority in %d attempts to be elected", len(c.Attempts))
+	result := fmt.Sprintf("could not win an election in %d attempts", len(c.Attempts))
 	switch {
 	case c.Ended:
-		result = "got no majority for " + wording.FormatDuration(c.To-c.From)
+		result = "could not win an election for " + wording.FormatDuration(c.To-c.From)
 	case len(c.Attempts) == 1:
-		result = "got no majority when it stood for election"
+		result = "could not win the election that it started"
 	}
 	verdict := w.claim(proofs, "%s, so %s %s.", strings.Join(clauses, ", and "), name, result)
 	if len(clauses) == 0 {
-		verdict = w.claim(proofs, "%s %s; the lines do not say why.", name, result)
+		verdict = w.claim(proofs, "%s %s. The logs do not show why.", name, result)
 	}
 	return description{summary: []Claim{verdict}, incident: w.campaignIncident(c)}
 }
 
 func (w *reportWriter) campaignIncident(c *analysis.Campaign) Incident {
-	tried := "%s stood for election %s%s."
+	tried := "%s started an election %s%s."
 	own := analysis.FactsBetween(c.Member.Facts, c.From, c.Attempts[len(c.Attempts)-1].At)
 	if w.Cluster.PreVote && !slices.ContainsFunc(own, func(f *fact.Fact) bool { return f.Kind == fact.BecameCandidate }) {
-		tried = "%s asked %s%s whether it could win an election (pre-vote)."
+		tried = "%s asked for pre-votes %s%s, to find out whether it could win an election."
 	}
 	claims := []Claim{w.claim(c.Attempts, tried, c.Member.Name, wording.FormatOccurrences(len(c.Attempts)), w.Span(c.Attempts))}
 	for _, s := range c.Silences {
 		claims = append(claims, w.explainSilence(c, s))
 	}
 	if c.Found != nil {
-		claims = append(claims, w.claim([]*fact.Fact{c.Found}, "It had a leader at %s.", w.When(c.Found)))
+		claims = append(claims, w.claim([]*fact.Fact{c.Found}, "%s had a leader at %s.", c.Member.Name, w.When(c.Found)))
 	}
-	return Incident{When: w.When(c.Attempts[0]), Title: c.Member.Name + " campaigned in vain", Claims: claims}
+	return Incident{When: w.When(c.Attempts[0]), Title: c.Member.Name + " could not win an election", Claims: claims}
 }
 
 // silencePhrases say what a peer did instead of voting.
@@ -70,10 +70,10 @@ var silencePhrases = [...]string{
 	analysis.SilenceRefused:  "refused connections",
 	analysis.SilenceTimedOut: "could not be reached",
 	analysis.SilenceObstacle: "could not be contacted",
-	analysis.SilenceIgnored:  "had a leader and ignored the requests for votes",
-	analysis.SilenceRejected: "rejected the requests for votes",
-	analysis.SilenceUnknown:  "did not answer",
-	analysis.SilenceVoted:    "voted for it",
+	analysis.SilenceIgnored:  "had a leader and ignored the vote requests",
+	analysis.SilenceRejected: "rejected the vote requests",
+	analysis.SilenceUnknown:  "did not respond",
+	analysis.SilenceVoted:    "voted for the candidate",
 }
 
 // explainSilence says why a candidate did not get the vote of one peer.
@@ -91,7 +91,7 @@ func (w *reportWriter) explainSilence(c *analysis.Campaign, s analysis.Silence) 
 	case analysis.SilenceRejected:
 		text += w.RefusalReason(c.Member, w.Cluster.ByID[s.Peer], s.Line)
 	case analysis.SilenceUnknown:
-		text += "; the log doesn't say why"
+		text += ". The log does not show why"
 	}
 	return w.claim(lines, "%s.", text)
 }

@@ -34,17 +34,17 @@ func (w *reportWriter) writeHarmless() {
 	}
 	isAllExplained := !w.Cluster.Unexplained.Any() && len(w.Cluster.Signs) == 0
 	if requests > 0 && slowest < record.Second && isAllExplained {
-		add(w.claim(nil, "\"Took too long\", %s: the slowest of these took %s. %s reports everything above 100 ms.", wording.FormatOccurrences(requests), wording.FormatDuration(slowest), w.ProgramName()))
+		add(w.claim(nil, "\"Took too long\" was logged %s, and the slowest of these requests took %s. %s logs every request that takes more than 100 ms.", wording.FormatOccurrences(requests), wording.FormatDuration(slowest), w.ProgramName()))
 	}
 	if len(late) > 0 && latest < w.Cluster.ElectionTimeout/2 && isAllExplained {
-		add(w.claim(late, "\"Failed to send out heartbeat on time\": at most %s late, which is far less than an election timeout. The line blames a slow disk, whatever the reason.", wording.FormatDuration(latest)))
+		add(w.claim(late, "\"Failed to send out heartbeat on time\": the heartbeats were at most %s late, which is far less than an election timeout. This warning blames a slow disk regardless of the real cause.", wording.FormatDuration(latest)))
 	}
 	if len(old) > 0 && len(w.Cluster.Leaderships) > 0 {
-		add(w.claim(old, "\"Ignored MsgVote\" or \"rejected MsgVote\" after an election, also with MsgPreVote: a member that has a leader does not vote for another. Old requests can arrive late, and all at once."))
+		add(w.claim(old, "\"Ignored MsgVote\" or \"rejected MsgVote\" (or MsgPreVote) after an election: a member that has a leader does not vote for another candidate. Old vote requests can arrive late, and in a burst."))
 	}
 	for _, f := range w.Cluster.Facts {
 		if f.Kind == fact.Started && len(w.Cluster.Leaderships) > 0 && f.At > w.Cluster.Leaderships[0].From+record.Second {
-			add(w.claim([]*fact.Fact{f}, "After its start at %s, %s repeats old terms and member changes with new times. It reads them from its disk or from the leader.", w.FormatTime(f.At, f.Coarse), w.Cluster.ByID[f.Member].Name))
+			add(w.claim([]*fact.Fact{f}, "After starting at %s, %s logs old terms and membership changes again, with new timestamps. It is replaying them from its disk or from the leader.", w.FormatTime(f.At, f.Coarse), w.Cluster.ByID[f.Member].Name))
 			break
 		}
 	}
@@ -68,7 +68,7 @@ func (w *reportWriter) writeUnknowns() {
 		add("%s", missing)
 	}
 	if w.IsEtcd() && w.Cluster.WorkingLeadership() != nil {
-		add("Whether writes work: a frozen member, an alarm or a full database can go unlogged. Check with `etcdctl alarm list` and `etcdctl endpoint status --cluster`.")
+		add("Whether writes succeed. A frozen member, an active alarm or a full database may leave no trace in the logs. Check with `etcdctl alarm list` and `etcdctl endpoint status --cluster`.")
 	}
 	var doubts []string
 	who := map[string][]string{} // the members that each open question is about
@@ -96,19 +96,19 @@ func (w *reportWriter) writeUnknowns() {
 				add("Whether the members that %s could not reach were down or cut off.", g.Before.Leader.Name)
 			}
 		case analysis.CauseDisk:
-			add("What made the disk slow. Writes of less than a second leave no line, though they do almost as much harm.")
+			add("What made the disk slow. Disk writes that take less than a second are not logged, although they can do almost as much harm.")
 		case analysis.CausePause:
-			add("What froze the process: a signal, a frozen virtual machine or swapping, for example.")
+			add("What froze the process. Possible causes include a signal, a paused virtual machine and swapping.")
 		}
 	}
 	if w.IsEtcd() && slices.ContainsFunc(w.Cluster.Leaderless, w.Cluster.IsIsolation) {
-		add("When exactly a member was cut off: it notices one election timeout later, and from etcd 3.5 the others may say nothing at all.")
+		add("Exactly when a member was cut off. The member notices one election timeout later, and since etcd 3.5 the other members may log nothing at all.")
 	}
 	if len(w.Cluster.Outages) > 0 {
-		add("How many requests failed in all: %s logs only some of those that waited long.", w.ProgramName())
+		add("How many requests failed in total. %s logs only some of the requests that waited a long time.", w.ProgramName())
 	}
 	if silent := w.Cluster.MembersWithoutLog(); len(silent) > 0 {
-		add("What %s saw: %s missing.", wording.NamesOf(silent), english.Choose(len(silent), "its log is", "their logs are"))
+		add("What %s saw, because %s missing.", wording.NamesOf(silent), english.Choose(len(silent), "its log is", "their logs are"))
 	}
 }
 
@@ -119,13 +119,13 @@ func openQuestion(a *analysis.Absence) string {
 	case a.Failed() || a.TimedOut() || a.Ending == analysis.EndRemoval:
 		return ""
 	case a.Unseen():
-		return "Whether %s ran at that address before."
+		return "Whether %s had run at the registered peer address earlier."
 	case a.Ending == analysis.EndSignal:
 		return "Who or what sent the stop signal to %s, and why."
 	case a.Ending != analysis.EndSudden:
 		return "Whether %s stopped on purpose, and why."
 	case a.HostWasUp():
-		return "Why %s stopped: killed, out of memory or an error whose text went elsewhere."
+		return "Why %s stopped. The process may have been killed, run out of memory, or exited with an error that was logged elsewhere."
 	}
-	return "Why %s stopped: killed, out of memory, a power cut or an error whose text went elsewhere."
+	return "Why %s stopped. The process may have been killed, run out of memory, or exited with an error that was logged elsewhere, or the host may have lost power."
 }

@@ -17,7 +17,7 @@ import (
 func (w *reportWriter) explainElection(r *analysis.Leadership) Claim {
 	t := w.Cluster.WinningCandidacy(r)
 	if t == nil || len(t.Supporters()) == 0 {
-		return w.claim([]*fact.Fact{r.Began}, "%s led term %d from %s.", r.Leader.Name, r.Term, w.FormatStart(r))
+		return w.claim([]*fact.Fact{r.Began}, "%s was the leader of term %d from %s.", r.Leader.Name, r.Term, w.FormatStart(r))
 	}
 	proofs := []*fact.Fact{r.Began}
 	var names []string
@@ -25,7 +25,7 @@ func (w *reportWriter) explainElection(r *analysis.Leadership) Claim {
 		names, proofs = append(names, v.Voter.Name), append(proofs, v.Proof)
 	}
 	slices.Sort(names)
-	return w.claim(proofs, "%s won term %d at %s, with its own vote and %s of %s.", r.Leader.Name, r.Term, w.FormatStart(r), english.Choose(len(names), "that", "those"), say.List(names))
+	return w.claim(proofs, "%s won the election for term %d at %s, with votes from %s.", r.Leader.Name, r.Term, w.FormatStart(r), say.List(append([]string{"itself"}, names...)))
 }
 
 // explainLostElections explains the candidacies that failed after the leader was lost.
@@ -45,10 +45,10 @@ func (w *reportWriter) explainLostElections(g *analysis.LeaderGap) (claims []Cla
 	}
 	splits := analysis.Filter(slices.Sorted(maps.Keys(rivals)), func(term uint64) bool { return len(rivals[term]) > 1 })
 	for _, term := range splits[:min(len(splits), wording.ListedTermsMax)] {
-		claims = append(claims, w.claim(nil, "In term %d, %s stood at the same time and split the votes.", term, say.List(rivals[term])))
+		claims = append(claims, w.claim(nil, "In term %d, %s campaigned at the same time and split the vote.", term, say.List(rivals[term])))
 	}
 	if more := len(splits) - wording.ListedTermsMax; more > 0 {
-		claims = append(claims, w.claim(nil, "The votes were split in %s.", english.CountInProse(more, "more term")))
+		claims = append(claims, w.claim(nil, "The vote was split in %s.", english.CountInProse(more, "more term")))
 	}
 	return claims
 }
@@ -72,7 +72,7 @@ func (w *reportWriter) explainCandidacies(m *analysis.Member, candidacies []*ana
 	noun := english.Choose(len(terms), "term", "terms")
 	slices.Sort(refusers)
 	if len(refusers) == 0 {
-		return []Claim{w.claim(proofs, "%s stood for election in %s %s and got no majority.", m.Name, noun, say.List(wording.ElideTerms(terms)))}
+		return []Claim{w.claim(proofs, "%s campaigned in %s %s but did not get a majority of the votes.", m.Name, noun, say.List(wording.ElideTerms(terms)))}
 	}
-	return []Claim{w.claim(proofs, "%s stood for election in %s %s and lost: %s refused%s.", m.Name, noun, say.List(wording.ElideTerms(terms)), say.List(refusers), reason)}
+	return []Claim{w.claim(proofs, "%s campaigned in %s %s and lost: %s refused to vote for it%s.", m.Name, noun, say.List(wording.ElideTerms(terms)), say.List(refusers), reason)}
 }

@@ -20,15 +20,15 @@ func (w *reportWriter) describeExcerpt() Claim {
 		case fact.Published:
 			what = name + " joining its cluster"
 		case fact.Signal:
-			what = name + " being told to stop"
+			what = name + " receiving a stop signal"
 		case fact.StartedElection, fact.BecameCandidate, fact.BecamePreCandidate, fact.AskedForVote:
-			what = name + " standing for election"
+			what = name + " starting an election"
 		case fact.Voted, fact.RefusedVote, fact.IgnoredVoteRequest:
 			what = name + " being asked for its vote"
 		case fact.BecameFollower:
 			what = name + " as a follower"
 		case fact.AddedMember, fact.RemovedMember, fact.PromotedMember, fact.SwitchedConfig:
-			what = "who belongs to the cluster"
+			what = "the cluster's membership"
 		case fact.PeerActive, fact.Connected:
 			what = name + " connecting to a peer"
 		case fact.SnapshotSent, fact.RestoredSnapshot:
@@ -41,9 +41,9 @@ func (w *reportWriter) describeExcerpt() Claim {
 		}
 	}
 	if len(shown) == 0 {
-		return w.claim(nil, "This excerpt names no trouble that this report knows, but it is too short to tell whether the cluster works.")
+		return w.claim(nil, "This excerpt shows no known problem, but it is too short to tell whether the cluster is working.")
 	}
-	return w.claim(proofs, "This excerpt shows %s, but not whether the cluster works.", say.List(shown))
+	return w.claim(proofs, "This excerpt shows %s, but not whether the cluster is working.", say.List(shown))
 }
 
 // listedEventsMax limits the events that one sentence of the summary lists.
@@ -52,10 +52,10 @@ const listedEventsMax = 4
 // missingParts says what an excerpt lacks.
 func (w *reportWriter) missingParts() (all []string) {
 	if len(w.Cluster.Leaderships) == 0 && w.Cluster.Current(func(f *analysis.Finding) bool { return f.ID == analysis.IDNoMajority }) == nil {
-		all = append(all, "Whether the cluster has a leader: no line says who leads.")
+		all = append(all, "Whether the cluster has a leader. None of the log lines names a leader.")
 	}
 	if len(w.Cluster.Leaderships) == 0 && !w.Cluster.ShowsStart() && w.HasEtcdServer() {
-		all = append(all, "What came before: the lines do not include a start of "+w.ProgramName()+", with its release and settings.")
+		all = append(all, "What happened earlier. The excerpt has no startup lines, which would show "+w.ProgramName()+"'s version and settings.")
 	}
 	return all
 }

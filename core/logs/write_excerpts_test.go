@@ -29,7 +29,7 @@ func TestOneLineOfEtcdGetsAReport(t *testing.T) {
 		report := reports[0]
 		require.Contains(t, report.Summary[0].Text, row.shows, name)
 		require.Contains(t, report.Next[0].Text, row.command, name)
-		require.Contains(t, report.Unknown[0].Text, "no line says who leads", name)
+		require.Contains(t, report.Unknown[0].Text, "None of the log lines names a leader", name)
 		require.Empty(t, report.Causes, name)
 		for _, c := range report.Summary {
 			require.Equal(t, recording.NoStatus, c.Status, name)
@@ -49,16 +49,16 @@ func TestExcerpts(t *testing.T) {
 			`{"level":"warn","ts":"2026-12-18T17:05:30.000-0700","caller":"wal/wal.go:1","msg":"slow fdatasync","took":"2s"}`,
 			"(18 December 2026, UTC-07:00)\n\n**17:05:30.000 ", "local time",
 		},
-		"etcd 2.0":                         {"2015/12/18 16:05:30 etcdserver: cannot save: write 0.wal: no space left on device", "had no space left", "cannot explain"},
-		"a panic alone":                    {"panic: runtime error: index out of range [3] with length 3", "ended with an error", "no later election"},
+		"etcd 2.0":                         {"2015/12/18 16:05:30 etcdserver: cannot save: write 0.wal: no space left on device", "was full", "cannot explain"},
+		"a panic alone":                    {"panic: runtime error: index out of range [3] with length 3", "exited with an error", "No later election"},
 		"columns":                          {"| Dec 18 16:05:30.100 | host1 | zero | a became leader at term 3", "term 3", "cannot explain"},
-		"many terms failed":                {asks + "90", "50 terms after its last entry", "no later election"},
+		"many terms failed":                {asks + "90", "50 terms after the term of its last Raft entry", "No later election"},
 		"a time with a zone in a text log": {"2026-12-18T16:05:30.000000+11:00 W | wal: sync duration of 2s, expected less than 1s", "UTC+11:00", "cannot explain"},
-		"a record without its start":       {`"msg":"slow fdatasync","took":"2s","expected-duration"`, "was slow", "no later election"},
-		"a message alone":                  {`rejected connection from "192.0.2.7:4000" (error "EOF", ServerName "")`, "TLS handshake", "no later election"},
-		"an unknown warning":               {"2026-12-18 16:05:30.000000 W | mvcc: something new", "Search etcd's issues", "no later election"},
-		"syslog":                           {"Dec 18 16:05:30 host1 etcd: sync duration of 2s, expected less than 1s", "The disk of host1 was slow", "no times"},
-		"no header":                        {"rafthttp: something new", "cannot explain", "no later election"},
+		"a record without its start":       {`"msg":"slow fdatasync","took":"2s","expected-duration"`, "was slow", "No later election"},
+		"a message alone":                  {`rejected connection from "192.0.2.7:4000" (error "EOF", ServerName "")`, "TLS handshake", "No later election"},
+		"an unknown warning":               {"2026-12-18 16:05:30.000000 W | mvcc: something new", "Search etcd's issue tracker", "No later election"},
+		"syslog":                           {"Dec 18 16:05:30 host1 etcd: sync duration of 2s, expected less than 1s", "The disk on host1 was slow", "no timestamps"},
+		"no header":                        {"rafthttp: something new", "cannot explain", "No later election"},
 		"a program that starts etcd": {
 			`time="2026-12-18T16:05:30Z" level=error msg="cannot go on" error="failed to start etcd: listen tcp :2380: bind: address already in use"`,
 			"a port was already in use", "cannot explain",
@@ -67,9 +67,9 @@ func TestExcerpts(t *testing.T) {
 			"2026-12-18 16:05:30.000000 I | raft: " + asks + "41\n2026-12-18 16:05:31.000000 W | rafthttp: health check for peer b27e90d1c45a83f6 could not connect: net/http: TLS handshake timeout",
 			"S2 could not be reached", "force-new-cluster",
 		},
-		"requests that keep coming": {ignores("30") + ignores("33") + ignores("36"), "kept asking for votes", "no later election"},
+		"requests that keep coming": {ignores("30") + ignores("33") + ignores("36"), "kept asking for votes", "No later election"},
 		"requests that come late":   {ignores("30") + ignores("30") + ignores("31"), "being asked for its vote", "kept asking"},
-		"a few split votes":         {asks + "43", "standing for election", "cut off"},
+		"a few split votes":         {asks + "43", "starting an election", "cut off"},
 	} {
 		text := explain(t, read(t, []log{{"a.log", row.lines + "\n"}}), logs.Options{})
 		require.Contains(t, text, row.says, name)

@@ -13,21 +13,21 @@ func (w *reportWriter) writeFormNotes() {
 		from := c.Hour % record.Day / record.Hour
 		switch {
 		case c.Assumed && c.Back:
-			add("Whether the clocks were put back from %02d:00 to %02d:00 for the end of daylight saving time: the lines name no time zone. The report assumes so, "+
-				"and gives later times by the old clock, an hour later than the lines do. A log with few lines in the repeated hour may be an hour off.", from+1, from)
+			add("Whether the clocks were put back from %02d:00 to %02d:00 for the end of daylight saving time. The timestamps have no time zone. This report assumes that the clocks changed, "+
+				"and keeps using the old time, so its times after the change are an hour later than those in the logs. If a log has few lines in the repeated hour, its times may be off by an hour.", from+1, from)
 		case c.Assumed:
-			add("Whether the clocks were put forward from %02d:00 to %02d:00 for daylight saving time: the lines name no time zone, and none is from that hour. "+
-				"The report assumes so, and gives later times by the old clock, an hour earlier than the lines do.", from, from+1)
+			add("Whether the clocks were put forward from %02d:00 to %02d:00 for daylight saving time. The timestamps have no time zone, and none falls in that hour. "+
+				"This report assumes that the clocks changed, and keeps using the old time, so its times after the change are an hour earlier than those in the logs.", from, from+1)
 		case c.Back:
-			add("Whether the hour from %02d:00 came twice, at the end of daylight saving time: a log without a time zone goes back within it. "+
-				"If so, the order of events in that hour may be wrong, and a time span across it is an hour longer than this report says.", from)
+			add("Whether the hour from %02d:00 was repeated at the end of daylight saving time. At least one log has no time zone, and its timestamps jump back within that hour. "+
+				"If the hour was repeated, the order of the events in that hour may be wrong, and a period that spans it is an hour longer than this report says.", from)
 		default:
-			add("Whether the clocks were put forward for daylight saving time: the lines name no time zone, and none is from the hour after %02d:00. "+
-				"If so, a time span across that hour is an hour shorter than this report says.", from)
+			add("Whether the clocks were put forward for daylight saving time. The timestamps have no time zone, and none falls in the hour after %02d:00. "+
+				"If the clocks changed, a period that spans that hour is an hour shorter than this report says.", from)
 		}
 	}
 	if w.Cluster.Logs.Calendar.SkipsLeapDay {
-		add("Whether February had 29 days: the lines name no year, and none is from that day. The report assumes 28.")
+		add("Whether February had 29 days. The timestamps have no year, and none falls on 29 February. This report assumes 28 days.")
 	}
 	var counted []string
 	for i, f := range w.Cluster.Logs.Files {
@@ -36,6 +36,6 @@ func (w *reportWriter) writeFormNotes() {
 		}
 	}
 	if len(counted) > 0 {
-		add("Line numbers in %s, where many entries share a line: the numbers in this report count the entries. For line numbers, indent the JSON with `jq .` first.", wording.ListFiles(counted))
+		add("Line numbers in %s, where many log entries share one line. The numbers in this report count entries instead. To get line numbers, indent the JSON with `jq .` first.", wording.ListFiles(counted))
 	}
 }

@@ -13,20 +13,20 @@ import (
 // A node has the log of one member. If that one led and stopped, only the others know how long there was no leader.
 func TestOneLogAsksForTheOthers(t *testing.T) {
 	t.Parallel()
-	const asks = "- Add the logs of S1 and S3 from the same minutes. That shows why the cluster had no leader, and for how long."
+	const asks = "- Add the logs of S1 and S3 for the same time period. That will show why the cluster had no leader, and for how long."
 	text := explain(t, read(t, sample(t, "leader-killed/etcd-2*")), logs.Options{Anonymous: true})
 	require.Contains(t, text, "no leader for up to 16.2 s")
 	require.Contains(t, text, asks)
-	require.Contains(t, text, "- What S1 and S3 saw: their logs are missing.\n")
+	require.Contains(t, text, "- What S1 and S3 saw, because their logs are missing.\n")
 	text = explain(t, read(t, sample(t, "leader-killed/etcd-[12]*")), logs.Options{Anonymous: true})
-	require.Contains(t, text, "- What S3 saw: its log is missing.\n")
+	require.Contains(t, text, "- What S3 saw, because its log is missing.\n")
 	require.NotContains(t, text, "- Add the log")
 }
 
 // A node of Kubernetes has the logs of many other containers.
 func TestReportNamesFewFilesWithoutRaft(t *testing.T) {
 	t.Parallel()
-	const says = "no lines about raft"
+	const says = "no lines about Raft"
 	for others, want := range map[int]string{
 		0:  "",
 		1:  "- pod1.log has " + says + "\n",

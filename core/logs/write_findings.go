@@ -58,14 +58,14 @@ func (w *reportWriter) describe(f *analysis.Finding) description {
 	}
 	switch f.ID {
 	case analysis.IDMemberFrozen:
-		return always(w.guess(f.Lines, "Probably %s froze for a while: the connections to all peers timed out together%s, and worked again at once.", wording.NamesOf(w.Cluster.WritersOf(f.Lines)), w.Span(f.Lines)))
+		return always(w.guess(f.Lines, "%s probably froze for a while: the connections to all peers timed out together%s, and then recovered immediately.", wording.NamesOf(w.Cluster.WritersOf(f.Lines)), w.Span(f.Lines)))
 	case analysis.IDRestored, analysis.IDPartlyRestored, analysis.IDNewCluster:
 		return w.describeOrigin(f)
 	case analysis.IDRequestsFailed:
 		return always(w.summariseOutages())
 	case analysis.IDTermsSkipped:
 		line := f.Lines[0]
-		return summaryOnly(w.guess(f.Lines, "%s stood for election %d terms after its last entry, so probably a member had been cut off, or the majority had been missing.", w.Cluster.ByID[line.Member].Name, line.Term-line.Last.Term))
+		return summaryOnly(w.guess(f.Lines, "%s started an election %d terms after the term of its last Raft entry. This probably means that a member had been cut off, or that the cluster had lost quorum.", w.Cluster.ByID[line.Member].Name, line.Term-line.Last.Term))
 	}
 	return description{}
 }

@@ -3,6 +3,7 @@ package logs
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
@@ -20,9 +21,9 @@ func (w *reportWriter) gapIncident(g *analysis.LeaderGap) Incident {
 	case g.After == nil:
 		title = fmt.Sprintf("no %s until the end of the logs", wording.MissingNoun(g))
 	case g.MissedBy != nil:
-		title = fmt.Sprintf("%s leads a new term", g.After.Leader.Name)
+		title = fmt.Sprintf("%s became the leader in a new term", g.After.Leader.Name)
 	case g.Cause == analysis.CauseTransfer:
-		title = fmt.Sprintf("%s handed over to %s", g.Before.Leader.Name, g.After.Leader.Name)
+		title = fmt.Sprintf("%s transferred leadership to %s", g.Before.Leader.Name, g.After.Leader.Name)
 	}
 	incident := Incident{When: w.FormatTime(g.From, g.Coarse), Title: title, Claims: w.explainCause(g), gap: g}
 	add := func(claims ...Claim) { incident.Claims = append(incident.Claims, claims...) }
@@ -51,11 +52,11 @@ func (w *reportWriter) explainCause(g *analysis.LeaderGap) []Claim {
 	case analysis.CauseTransfer:
 		switch g.Evidence[0].Kind {
 		case fact.ChangedLeader:
-			return []Claim{w.guess(g.Evidence, "Probably %s gave up leadership on purpose: it shut down in good order right after the change.", leader)}
+			return []Claim{w.guess(g.Evidence, "%s probably transferred leadership on purpose: it shut down gracefully right after the leader changed.", leader)}
 		case fact.Voted:
-			return []Claim{w.guess(g.Evidence, "Probably %s gave up leadership on purpose: %s asked for votes without a pre-vote, as only a chosen successor does.", leader, g.After.Leader.Name)}
+			return []Claim{w.guess(g.Evidence, "%s probably transferred leadership on purpose: %s asked for votes without a pre-vote, which only the target of a leadership transfer does.", leader, g.After.Leader.Name)}
 		}
-		return []Claim{w.claim(g.Evidence, "%s gave up leadership on purpose, as before a planned stop or after the command move-leader.", leader)}
+		return []Claim{w.claim(g.Evidence, "%s transferred leadership on purpose, as happens before a planned shutdown or after a move-leader command.", leader)}
 	case analysis.CauseStopped:
 		return w.explainStop(g.Absences[0], leader)
 	case analysis.CauseNoQuorum:
@@ -63,26 +64,26 @@ func (w *reportWriter) explainCause(g *analysis.LeaderGap) []Claim {
 	case analysis.CauseHigherTerm:
 		return w.explainStepDown(g, leader)
 	case analysis.CauseDisk:
-		return append([]Claim{w.claim(g.Evidence, "%s waited %s for one write to its disk. %s reports such a write when it ends, so the line comes late.", leader, wording.FormatDuration(g.Stall), w.ProgramName()),
-			w.claim(w.Cluster.LostLeaderFacts(g), "Until then it sent no heartbeats, and the others stopped waiting for it.")}, w.explainHigherTerm(g)...)
+		return append([]Claim{w.claim(g.Evidence, "%s waited %s for a single disk write. %s logs a slow write only when it finishes, so the warning appears late in the log.", leader, wording.FormatDuration(g.Stall), w.ProgramName()),
+			w.claim(w.Cluster.LostLeaderFacts(g), "During that write, the leader sent no heartbeats, so the other members timed out.")}, w.explainHigherTerm(g)...)
 	case analysis.CausePause:
 		return append([]Claim{w.claim(g.Evidence, "%s sent no heartbeats for %s.", leader, wording.FormatDuration(g.Stall)),
-			w.guess(nil, "The line blames a slow disk, but there is no report of a slow write. Probably the whole process froze and answered nobody.")}, w.explainHigherTerm(g)...)
+			w.guess(nil, "The warning blames a slow disk, but no slow disk write was logged. The whole process probably froze and stopped responding.")}, w.explainHigherTerm(g)...)
 	case analysis.CauseUnreachable:
-		return []Claim{w.claim(g.Evidence, "%s could no longer be reached: connections to it got no answer.", leader)}
+		return []Claim{w.claim(g.Evidence, "%s could no longer be reached: connections to it got no response.", leader)}
 	}
 	switch {
 	case g.MissedBy == g.Before.Leader:
-		return []Claim{w.claim(g.Evidence, "%s heard only now that %s had replaced it. Its log cannot show why, or how long there was no leader.", leader, g.After.Leader.Name)}
+		return []Claim{w.claim(g.Evidence, "%s learned only at this point that %s had replaced it. Its log cannot show why, or how long the cluster was without a leader.", leader, g.After.Leader.Name)}
 	case g.MissedBy != nil:
-		return []Claim{w.claim(g.Evidence, "The cluster lost %s while %s was away. Its log cannot show why, or how long there was no leader.", leader, g.MissedBy.Name)}
+		return []Claim{w.claim(g.Evidence, "The cluster lost %s while %s was away. The log of %[2]s cannot show why, or how long the cluster was without a leader.", leader, g.MissedBy.Name)}
 	case g.Disruptor != nil && g.Evidence[0].Kind == fact.IgnoredVoteRequest:
-		return []Claim{w.claim(g.Evidence[:1], "%d old vote requests from %s arrived at once, so it had been cut off and had stood for election again and again.", g.Evidence[0].Count, g.Disruptor.Name),
-			w.guess(g.Evidence[1:], "Probably its higher term unseated %s.", last)}
+		return []Claim{w.claim(g.Evidence[:1], "%d old vote requests from %s arrived at once, which shows that it had been cut off and had started one election after another.", g.Evidence[0].Count, g.Disruptor.Name),
+			w.guess(g.Evidence[1:], "Its higher term probably forced %s to step down.", leader)}
 	case g.Disruptor != nil:
-		return []Claim{w.claim(g.Evidence, "%s had lost %s. When it reached the others again, they had no leader either.", g.Disruptor.Name, last)}
+		return []Claim{w.claim(g.Evidence, "%s had lost contact with %s. When %[1]s reached the other members again, they had no leader either.", g.Disruptor.Name, last)}
 	}
-	return []Claim{w.claim(g.Evidence, "The others heard nothing more from %s. These logs do not say why.", last)}
+	return []Claim{w.claim(g.Evidence, "The other members stopped hearing from %s. These logs do not show why.", last)}
 }
 
 // explainStaleLeader says for how long the old leader did not notice that it had been replaced.
@@ -116,17 +117,17 @@ func (w *reportWriter) explainQuorumLoss(g *analysis.LeaderGap, leader string) [
 		names, ends = append(names, a.Member.Name), append(ends, a.StopEvidence())
 	}
 	if last := len(names) - 1; last >= 0 {
-		claims = append(claims, w.claim(ends, "The loss of %s was one too many: %s of %s voters can neither elect a leader nor accept a write.", names[last], wording.SpellNumber(voters-len(names)), wording.SpellNumber(voters)))
+		claims = append(claims, w.claim(ends, "Losing %s cost the cluster its quorum: with %s of %s voters left, it could neither elect a leader nor accept writes.", names[last], strings.Replace(wording.SpellNumber(voters-len(names)), "no", "none", 1), wording.SpellNumber(voters)))
 	}
 	return append(claims, w.claim(g.Evidence, "%s stepped down at %s, because it could not reach a majority of the %s voters.", leader, w.FormatTime(g.Evidence[0].At, g.Evidence[0].Coarse), wording.SpellNumber(voters)))
 }
 
 func (w *reportWriter) explainStepDown(g *analysis.LeaderGap, leader string) []Claim {
 	f := g.Evidence[0]
-	claims := []Claim{w.claim(g.Evidence, "%s had to step down, because %s answered it with the higher term %d.", leader, g.Disruptor.Name, f.PeerTerm)}
+	claims := []Claim{w.claim(g.Evidence, "%s had to step down, because %s responded with a higher term (%d).", leader, g.Disruptor.Name, f.PeerTerm)}
 	for _, l := range w.Cluster.Leaderless {
 		if l.Member == g.Disruptor && l.From < g.From && l.To >= g.From {
-			claims = append(claims, w.claim([]*fact.Fact{l.LostLine}, "%s had heard from no leader since %s and had raised its term with every attempt to be elected.", g.Disruptor.Name, w.FormatTime(l.From, l.LostLine.Coarse)))
+			claims = append(claims, w.claim([]*fact.Fact{l.LostLine}, "%s had been without a leader since %s, and had increased its term with every election that it started.", g.Disruptor.Name, w.FormatTime(l.From, l.LostLine.Coarse)))
 		}
 	}
 	return claims
@@ -137,7 +138,7 @@ func (w *reportWriter) explainStepDown(g *analysis.LeaderGap, leader string) []C
 func (w *reportWriter) explainHigherTerm(g *analysis.LeaderGap) []Claim {
 	for _, f := range analysis.FactsBetween(g.Before.Leader.Facts, g.From, g.From+analysis.StallMax) {
 		if f.Kind == fact.HeardHigherTerm && f.Term == g.Before.Term && (g.After == nil || g.After.Term != f.PeerTerm) {
-			return []Claim{w.claim([]*fact.Fact{f}, "Meanwhile %s began term %d. %s stepped down when it heard of that, at %s.",
+			return []Claim{w.claim([]*fact.Fact{f}, "Meanwhile, %s started term %d. %s stepped down when it learned of that term, at %s.",
 				w.Cluster.ByID[f.Peer].Name, f.PeerTerm, g.Before.Leader.Name, w.FormatTime(f.At, f.Coarse))}
 		}
 	}

@@ -93,12 +93,12 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 
 // snapshotIncident explains that a member got a snapshot, or that the leader began a transfer, which may have failed.
 func (w *reportWriter) snapshotIncident(f *fact.Fact, name string) Incident {
-	title := name + " got a full copy of the data"
+	title := name + " received a snapshot"
 	if f.Kind == fact.SnapshotSent {
 		title = "The leader started sending " + name + " a snapshot"
 	}
 	return Incident{When: w.FormatTime(f.At, f.Coarse), Title: title, Claims: []Claim{
-		w.claim([]*fact.Fact{f}, "%s was so far behind that the leader no longer had the entries it lacked.", name)}}
+		w.claim([]*fact.Fact{f}, "%s was so far behind that the leader no longer had the Raft entries that it needed.", name)}}
 }
 
 // absenceTitle returns the title of an absence's incident.
@@ -107,7 +107,7 @@ func absenceTitle(a *analysis.Absence) string {
 		return a.Member.Name + " could not be reached"
 	}
 	if a.HasUnknownStart() {
-		return a.Member.Name + " stopped some time later"
+		return a.Member.Name + " stopped at some point after this time"
 	}
 	if a.Ending == analysis.EndFailedStart {
 		return a.Member.Name + " failed to start"
@@ -124,7 +124,7 @@ func (w *reportWriter) absenceIncident(a *analysis.Absence) Incident {
 		if until == w.Cluster.End {
 			when = "From then on"
 		}
-		i.Claims = append(i.Claims, w.claim([]*fact.Fact{a.Disconnect}, "%s the cluster could not have lost another voter without stopping.", when))
+		i.Claims = append(i.Claims, w.claim([]*fact.Fact{a.Disconnect}, "%s, losing one more voter would have cost the cluster its quorum.", when))
 	}
 	return i
 }
@@ -132,14 +132,14 @@ func (w *reportWriter) absenceIncident(a *analysis.Absence) Incident {
 // isolationIncident explains a period in which one member had no leader while the others had one.
 func (w *reportWriter) isolationIncident(l *analysis.LeaderlessPeriod, until record.Time) Incident {
 	name := l.Member.Name
-	i := Incident{When: w.FormatTime(l.From, l.LostLine.Coarse), Title: fmt.Sprintf("%s heard from no leader for %s", name, wording.FormatDuration(until-l.From))}
+	i := Incident{When: w.FormatTime(l.From, l.LostLine.Coarse), Title: fmt.Sprintf("%s had no contact with a leader for %s", name, wording.FormatDuration(until-l.From))}
 	add := func(c Claim) { i.Claims = append(i.Claims, c) }
 	add(w.claim([]*fact.Fact{l.LostLine, l.FoundLine}, "Clients of %s could not write.", name))
 	if !w.Cluster.LeaderStayed(w.Cluster.LeaderAt(l.From), l) {
-		add(w.claim(nil, "These logs do not show whether the others had a leader."))
+		add(w.claim(nil, "These logs do not show whether the other members had a leader."))
 	}
 	if f := w.firstTimeout(l, until); f != nil {
-		add(w.claim([]*fact.Fact{f}, "It was cut off: connections between %s and %s got no answer.", w.Cluster.ByID[f.Member].Name, w.Cluster.ByID[f.Peer].Name))
+		add(w.claim([]*fact.Fact{f}, "%s was cut off: connections between %s and %s got no response.", name, w.Cluster.ByID[f.Member].Name, w.Cluster.ByID[f.Peer].Name))
 	}
 	own := analysis.FactsBetween(l.Member.Facts, l.From-record.Second, until)
 	rounds := analysis.Filter(own, func(f *fact.Fact) bool { return f.IsAny(fact.BecamePreCandidate, fact.BecameCandidate) })
@@ -147,9 +147,9 @@ func (w *reportWriter) isolationIncident(l *analysis.LeaderlessPeriod, until rec
 	preVotes := len(rounds) - attempts
 	switch {
 	case attempts > 0:
-		add(w.claim(rounds[:1], "It stood for election %s, alone, and raised its term each time. That harms the others only when it comes back.", wording.FormatOccurrences(attempts)))
+		add(w.claim(rounds[:1], "%s started an election %s on its own, and increased its term each time. The higher term disrupts the other members only when it reconnects.", name, wording.FormatOccurrences(attempts)))
 	case preVotes > 0:
-		add(w.claim(rounds[:1], "It asked %s whether it could win an election, in vain. Thanks to pre-vote its term stayed the same.", wording.FormatOccurrences(preVotes)))
+		add(w.claim(rounds[:1], "%s asked for pre-votes %s, without success. Because pre-vote is enabled, its term stayed the same.", name, wording.FormatOccurrences(preVotes)))
 	}
 	return i
 }
@@ -173,7 +173,7 @@ func (w *reportWriter) membershipIncident(before, after analysis.Membership) Inc
 		case votes && !voted:
 			parts = append(parts, m.Name+" was added as a voter")
 		case learns && !learned:
-			parts = append(parts, m.Name+" was added as a learner, without a vote")
+			parts = append(parts, m.Name+" was added as a learner (a non-voting member)")
 		case (voted || learned) && !votes && !learns:
 			parts = append(parts, m.Name+" was removed")
 		}
@@ -184,12 +184,12 @@ func (w *reportWriter) membershipIncident(before, after analysis.Membership) Inc
 	since := w.FormatTime(after.At, true)
 	text := fmt.Sprintf("From %s, the cluster had one voter.", since)
 	if n := len(after.Voters); n != 1 {
-		text = fmt.Sprintf("From %s, the cluster had %s voters, and needed %s for a majority.", since, wording.SpellNumber(n), wording.SpellNumber(after.Quorum()))
+		text = fmt.Sprintf("From %s, the cluster had %s voters, and needed %s for a quorum.", since, wording.SpellNumber(n), wording.SpellNumber(after.Quorum()))
 	}
 	if after.IsForced() {
 		parts = []string{w.Cluster.ByID[after.Proof.Member].Name + " forced a new cluster"}
 	} else if !w.Cluster.KnowsVoters {
-		text = "These logs do not show how many voters the cluster had then."
+		text = "These logs do not show how many voters the cluster had at that time."
 	}
 	return Incident{When: w.FormatTime(after.At, after.Proof.Coarse), Title: say.List(parts), Claims: []Claim{w.claim([]*fact.Fact{after.Proof}, "%s", text)}}
 }
@@ -204,8 +204,8 @@ func (w *reportWriter) slowDiskIncident(m *analysis.Member) (Incident, record.Ti
 	}
 	first, last := slow[0], slow[len(slow)-1]
 	begin := first.At - first.Took
-	i := Incident{When: w.FormatTime(begin, first.Coarse), Title: "the disk of " + m.Name + " was slow"}
-	i.Claims = []Claim{w.claim(slow, "%s took more than a second, up to %s. The last one ended at %s.", say.Capitalise(english.CountInProse(len(slow), "disk write")), wording.FormatDuration(slices.MaxFunc(slow, byDuration).Took), w.FormatTime(last.At, last.Coarse))}
+	i := Incident{When: w.FormatTime(begin, first.Coarse), Title: "the disk on " + m.Name + " was slow"}
+	i.Claims = []Claim{w.claim(slow, "%s took more than a second (up to %s). The last slow write finished at %s.", say.Capitalise(english.CountInProse(len(slow), "disk write")), wording.FormatDuration(slices.MaxFunc(slow, byDuration).Took), w.FormatTime(last.At, last.Coarse))}
 	meanwhile := analysis.FactsBetween(m.Facts, begin, last.At+w.Cluster.ElectionTimeout)
 	if requests := analysis.Filter(meanwhile, func(f *fact.Fact) bool { return f.Kind == fact.SlowRequest }); len(requests) > 0 {
 		waited := slices.MaxFunc(requests, byDuration)

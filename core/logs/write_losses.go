@@ -19,7 +19,7 @@ func (w *reportWriter) describeLostLeader(g *analysis.LeaderGap) description {
 		text := fmt.Sprintf("The cluster lost its leader %s%s.", wording.FormatOccurrences(len(failures)), w.totalLengthClause(failures))
 		d.effect = []Claim{{Text: text}}
 		if reason, n := commonReason(failures); n > 2 {
-			text += fmt.Sprintf(" The most common reason, %s: %s.", wording.FormatOccurrences(n), reason)
+			text += fmt.Sprintf(" The most common reason (%s) was that %s.", wording.FormatOccurrences(n), reason)
 		}
 		d.summary = append(d.summary, Claim{Text: text})
 	case g.After != nil && g.MissedBy == nil && !w.Cluster.FollowsAddition(g):
@@ -43,15 +43,15 @@ func (w *reportWriter) totalLengthClause(gaps []*analysis.LeaderGap) string {
 	if total < record.Millisecond {
 		return ""
 	}
-	return fmt.Sprintf(" and was without a working one for %s%s altogether", bound, wording.FormatDuration(total))
+	return fmt.Sprintf(" and had no working leader for a total of %s%s", bound, wording.FormatDuration(total))
 }
 
 // gapReasons say in few words why a leader was lost. They name the leader, or the member with the higher term.
 var gapReasons = map[analysis.GapCause]string{
-	analysis.CauseStopped:     "the process of %s ended",
-	analysis.CauseNoQuorum:    "%s could not reach a majority",
+	analysis.CauseStopped:     "%s stopped",
+	analysis.CauseNoQuorum:    "%s could not reach a quorum",
 	analysis.CauseHigherTerm:  "%s came back with a higher term",
-	analysis.CauseDisk:        "the disk of %s was slow",
+	analysis.CauseDisk:        "the disk on %s was slow",
 	analysis.CausePause:       "%s probably froze",
 	analysis.CauseUnreachable: "%s could not be reached",
 }
@@ -86,27 +86,27 @@ func (w *reportWriter) summariseGap(g *analysis.LeaderGap) []Claim {
 	var text string
 	switch {
 	case g.MissedBy == g.Before.Leader:
-		text = fmt.Sprintf("%s replaced %s as the leader, but these logs do not say why, or how long there was none", g.After.Leader.Name, leader)
+		text = fmt.Sprintf("%s replaced %s as the leader, but these logs do not show why, or how long the cluster was without a leader", g.After.Leader.Name, leader)
 	case g.MissedBy != nil:
-		text = fmt.Sprintf("The cluster lost its leader while %s was away, so these logs do not say why, or for how long", g.MissedBy.Name)
+		text = fmt.Sprintf("The cluster lost its leader while %s was away, so these logs do not show why, or for how long", g.MissedBy.Name)
 	case g.Cause == analysis.CauseDisk && g.After != nil && w.Cluster.End > 0:
 		text = fmt.Sprintf("A slow disk on %s left the cluster without a working leader for %s", leader, w.GapLength(g))
 	case g.Cause == analysis.CauseUnknown && g.IsOneSided():
-		text = fmt.Sprintf("%s, %s; these logs do not say why", effect, leader)
+		text = fmt.Sprintf("%s, %s. These logs do not show why", effect, leader)
 	case g.Cause == analysis.CauseUnreachable && g.IsOneSided():
 		text = fmt.Sprintf("%s, %s, which could no longer be reached", effect, leader)
 	case g.Cause != analysis.CauseUnknown:
 		text = causeClause(g) + ", so " + effect
 	case g.Disruptor != nil:
-		text = fmt.Sprintf("%s; probably the higher term of %s, which had been cut off, unseated %s", say.Capitalise(effect), g.Disruptor.Name, leader)
+		text = fmt.Sprintf("%s. The probable cause is that %s, which had been cut off, came back with a higher term and forced %s to step down", say.Capitalise(effect), g.Disruptor.Name, leader)
 	default:
-		text = fmt.Sprintf("%s; these logs do not say why %s was lost", say.Capitalise(effect), leader)
+		text = fmt.Sprintf("%s. These logs do not show why %s lost its leadership", say.Capitalise(effect), leader)
 	}
 	claims := []Claim{w.claim(proofs, "%s.", text)}
 	own := analysis.Filter(g.Failed, func(t *analysis.Candidacy) bool { return t.Candidate == g.Disruptor && t.At > g.From })
 	attempts := analysis.Map(own, func(t *analysis.Candidacy) *fact.Fact { return t.Began })
 	if g.LikelyCause() == analysis.CauseHigherTerm && len(attempts) > 1 {
-		claims = append(claims, w.claim(attempts, "%s could not win, and its attempts kept the others from electing a leader.", g.Disruptor.Name))
+		claims = append(claims, w.claim(attempts, "%s could not win an election, and its attempts kept the other members from electing a leader.", g.Disruptor.Name))
 	}
 	return claims
 }
@@ -122,7 +122,7 @@ func (w *reportWriter) gapEffect(g *analysis.LeaderGap) string {
 	case g.After == nil && g.HasUnknownStart():
 		return "the cluster lost its leader some time after " + from
 	case g.After == nil && g.Cause == analysis.CauseNoQuorum && w.Cluster.EndsLeaderless():
-		return fmt.Sprintf("no write could succeed from %s on", from)
+		return fmt.Sprintf("no write could succeed from %s onward", from)
 	case g.After == nil:
 		return fmt.Sprintf("the cluster lost its leader at %s", from)
 	case g.Cause == analysis.CauseNoQuorum:
@@ -140,7 +140,7 @@ func causeClause(g *analysis.LeaderGap) string {
 	case analysis.CauseNoQuorum:
 		last := len(g.Decisive) - 1
 		if last < 0 {
-			return fmt.Sprintf("The leader, %s, could not reach a majority", leader)
+			return fmt.Sprintf("The leader, %s, could not reach a quorum", leader)
 		}
 		text := g.Decisive[last].Member.Name + " " + stopPhrase(g.Decisive[last])
 		if last == 0 {
@@ -151,14 +151,14 @@ func causeClause(g *analysis.LeaderGap) string {
 		for _, a := range g.Decisive[:last] {
 			down = append(down, a.Member.Name)
 			if a.TimedOut() {
-				state = "out of reach"
+				state = "unreachable"
 			}
 		}
 		return fmt.Sprintf("%s while %s %s %s", text, say.List(down), english.Choose(last, "was", "were"), state)
 	case analysis.CauseHigherTerm:
-		return fmt.Sprintf("%s came back with a higher term and unseated %s", g.Disruptor.Name, leader)
+		return fmt.Sprintf("%s came back with a higher term and forced %s to step down", g.Disruptor.Name, leader)
 	case analysis.CauseDisk:
-		return fmt.Sprintf("A write to the disk of the leader, %s, took %s", leader, wording.FormatDuration(g.Stall))
+		return fmt.Sprintf("A disk write on the leader, %s, took %s", leader, wording.FormatDuration(g.Stall))
 	case analysis.CausePause:
 		return fmt.Sprintf("The leader, %s, probably froze for %s", leader, wording.FormatDuration(g.Stall))
 	}
@@ -170,13 +170,13 @@ func (w *reportWriter) describeDowntime(down *analysis.Downtime) description {
 	a := down.Worst
 	text := a.Member.Name + " " + stopPhrase(a)
 	if w.Cluster.NeverJoined(a) {
-		text = a.Member.Name + " was added and never answered"
+		text = a.Member.Name + " was added to the cluster but never responded"
 	} else if w.Cluster.End > 0 && !a.HasUnknownStart() && (!a.BeganEarlier() || a.TimedOut()) {
 		text += " at " + w.FormatTime(a.From, true)
 	}
 	d := summaryOnly(w.claim([]*fact.Fact{a.StopEvidence()}, "%s.", text))
 	if down.Count > 1 {
-		d.summary = append(d.summary, w.claim(nil, "The logs show %d such absences in all.", down.Count))
+		d.summary = append(d.summary, w.claim(nil, "The logs show %d such periods in which a member was down or unreachable, not counting planned stops and those explained elsewhere in this report.", down.Count))
 	}
 	return d
 }

@@ -17,7 +17,7 @@ import (
 func (w *reportWriter) writeLeaders() {
 	shown := w.Cluster.Leaderships
 	if n := len(shown) - incidentsMax; n > 0 {
-		w.out.Leaders = append(w.out.Leaders, w.claim(nil, "%d earlier terms are left out", n))
+		w.out.Leaders = append(w.out.Leaders, w.claim(nil, "%d earlier terms are not shown", n))
 		shown = shown[n:]
 	}
 	for _, r := range shown {
@@ -27,10 +27,10 @@ func (w *reportWriter) writeLeaders() {
 		}
 		text := fmt.Sprintf("%s: %s, from %s", term, r.Leader.Name, w.FormatStart(r))
 		if r.PredatesLogs {
-			text = fmt.Sprintf("%s: %s, from before these logs", term, r.Leader.Name)
+			text = fmt.Sprintf("%s: %s, elected before these logs begin", term, r.Leader.Name)
 		}
 		if rivals := w.otherCandidates(r); len(rivals) > 0 {
-			text += "; " + say.List(rivals) + " also ran"
+			text += "; " + say.List(rivals) + " also campaigned"
 		}
 		w.out.Leaders = append(w.out.Leaders, w.claim([]*fact.Fact{r.Began}, "%s", text))
 	}
@@ -81,14 +81,14 @@ func (w *reportWriter) writeMembers() {
 		}
 	}
 	if n := len(silent); n > 0 {
-		w.out.Members = append(w.out.Members, w.claim(nil, "%s %s no lines about raft", wording.ListFiles(silent), english.Choose(n, "has", "have")))
+		w.out.Members = append(w.out.Members, w.claim(nil, "%s %s no lines about Raft", wording.ListFiles(silent), english.Choose(n, "has", "have")))
 	}
-	text := fmt.Sprintf("Read %s in %s", english.CountInProse(lines, "line"), english.CountInProse(files, "file"))
+	text := fmt.Sprintf("This report is based on %s in %s", english.CountInProse(lines, "line"), english.CountInProse(files, "file"))
 	if foreign > 0 {
-		text += fmt.Sprintf("; %d of them %s in no known format", foreign, english.Choose(foreign, "is", "are"))
+		text += fmt.Sprintf("; %d of the lines %s not in a known format", foreign, english.Choose(foreign, "is", "are"))
 	}
 	if w.Cluster.Logs.Partial && len(w.Cluster.Logs.ReadErrors) == 0 { // with ReadErrors, Missing already reports this
-		text += "; a part of the logs could not be read"
+		text += "; part of the logs could not be read"
 	}
 	w.out.Members = append(w.out.Members, w.claim(nil, "%s", text))
 }

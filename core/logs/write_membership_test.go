@@ -39,15 +39,15 @@ func TestChangesOfMembersAndSizesAreReadRight(t *testing.T) {
 		logs        []log
 		says, never string
 	}{
-		"a promotion is refused":     {jsonLog(leads, learner, refused, other), "promote it again", "cannot explain"},
-		"a later promotion succeeds": {jsonLog(leads, learner, refused, promoted), "A later change succeeded, at 09:15:30", "promote it again"},
+		"a promotion is refused":     {jsonLog(leads, learner, refused, other), "promote the learner again", "cannot explain"},
+		"a later promotion succeeds": {jsonLog(leads, learner, refused, promoted), "A later membership change succeeded at 09:15:30", "promote the learner again"},
 		"raft 3.7 lists the ids in hexadecimal": {jsonLog(leads, "10 info aaaa switched to configuration voters=(aaaa) learners=(1234)",
 			"30 info aaaa switched to configuration voters=(1234 aaaa)"), "(1234)", "4d2"},
 		"a database with room":          {jsonLog(leads, quota, "10"+size+"1900000"), "became the leader", "quota"},
 		"a database without a quota":    {jsonLog(leads, "10"+size+"3000000000"), "became the leader", "quota"},
-		"a database that is full":       {jsonLog(leads, quota, "10"+size+"1990000"), "etcdctl defrag", "room again"},
-		"a database that has shrunk":    {jsonLog(leads, quota, "10"+size+"2000000", "20"+size+"90000"), "room again", "etcdctl defrag"},
-		"a follower wakes from a pause": {sample(t, "troubles/followers-frozen-3.5/etcd-1*"), "Probably etcd-1 froze", "could no longer be reached"},
+		"a database that is full":       {jsonLog(leads, quota, "10"+size+"1990000"), "etcdctl defrag", "below its quota again"},
+		"a database that has shrunk":    {jsonLog(leads, quota, "10"+size+"2000000", "20"+size+"90000"), "below its quota again", "etcdctl defrag"},
+		"a follower wakes from a pause": {sample(t, "troubles/followers-frozen-3.5/etcd-1*"), "etcd-1 probably froze", "could no longer be reached"},
 		"a namesake replaces a member": {jsonLog(
 			"00"+named, "00 info newRaft bbbb [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]", "01 info raft.node: bbbb elected leader cccc at term 2",
 			"10"+named, `10 fatal discovery failed|,"error":"member bbbb has already been bootstrapped"`,

@@ -18,7 +18,7 @@ func (w *reportWriter) summariseOutages() Claim {
 	worst := slices.MaxFunc(w.Cluster.Outages, func(a, b *analysis.Outage) int { return cmp.Compare(len(a.Failed), len(b.Failed)) })
 	begin, when := "At least", ""
 	if n := len(w.Cluster.Outages); n > 1 {
-		begin = fmt.Sprintf("Requests failed in %d periods. In the worst, at least", n)
+		begin = fmt.Sprintf("Requests failed during %d periods. In the worst period, at least", n)
 	}
 	if w.Cluster.End > 0 {
 		when = fmt.Sprintf(" between %s and %s", w.FormatTime(worst.From, true), w.FormatTime(worst.To, true))
@@ -32,11 +32,11 @@ func (w *reportWriter) outageIncident(o *analysis.Outage) Incident {
 	requests, _ := w.describeFailures(o)
 	i := Incident{When: w.FormatTime(o.From, o.Failed[0].Coarse), Title: fmt.Sprintf("at least %s failed", requests)}
 	add := func(c ...Claim) { i.Claims = append(i.Claims, c...) }
-	them := "any of them took effect after all. Check before you repeat one."
+	them := "any of these requests took effect anyway. Check before you retry them."
 	if len(o.Failed) == 1 {
-		them = "it took effect after all. Check before you repeat it."
+		them = "the request took effect anyway. Check before you retry it."
 	} else if w.Cluster.End > 0 {
-		i.Title += " until " + w.FormatTime(o.To, true)
+		i.Title += ", the last at " + w.FormatTime(o.To, true)
 	}
 	all := w.failuresByMember(o)
 	for _, by := range all {
@@ -55,9 +55,9 @@ func byDuration(a, b *fact.Fact) int { return cmp.Compare(a.Took, b.Took) }
 
 func appliedWritesPhrase(n int) string {
 	if n == 1 {
-		return "The key of at least one of them was written after all"
+		return "The key of at least one failed write was written anyway"
 	}
-	return fmt.Sprintf("The keys of at least %d of them were written after all", n)
+	return fmt.Sprintf("The keys of at least %d failed writes were written anyway", n)
 }
 
 // failuresByMember groups the failed requests of an outage by the member that received them. Those of
@@ -84,7 +84,7 @@ func (w *reportWriter) describeFailures(o *analysis.Outage) (requests, through s
 	var parts []string
 	for _, by := range all {
 		number := english.Choose(len(by), "one", strconv.Itoa(len(by)))
-		parts = append(parts, number+w.throughPhrase(by[0]))
+		parts = append(parts, number+cmp.Or(w.throughPhrase(by[0]), " through an unknown member"))
 	}
 	return requests, ": " + say.List(parts)
 }
@@ -104,20 +104,20 @@ func (w *reportWriter) explainFailures(failed []*fact.Fact, titled bool) Claim {
 	text := say.Capitalise(english.CountInProse(len(failed), wording.RequestNoun(failed))) + w.throughPhrase(first)
 	switch {
 	case titled && len(failed) == 1:
-		text = "It"
+		text = "The " + wording.RequestNoun(failed)
 	case titled:
-		text = "They"
+		text = "The " + wording.RequestNoun(failed) + "s"
 	}
-	text += " failed"
+	format, waited := "%[1]s failed at %[3]s%[2]s.", ""
 	switch {
 	case longest == 0:
 	case wording.FormatDuration(shortest) == wording.FormatDuration(longest):
-		text += " after " + wording.FormatDuration(longest)
+		waited = " after waiting " + wording.FormatDuration(longest)
 	default:
-		text += " after up to " + wording.FormatDuration(longest)
+		waited = " after waiting up to " + wording.FormatDuration(longest)
 	}
 	if len(failed) > 1 {
-		text += ", the last one"
+		format = "%s failed%s, the last of them at %s."
 	}
-	return w.claim(failed, "%s at %s.", text, w.FormatTime(last.At, last.Coarse))
+	return w.claim(failed, format, text, waited, w.FormatTime(last.At, last.Coarse))
 }

@@ -105,10 +105,10 @@ var raftFormats = map[string]struct {
 	}, "channel shop of Hyperledger Fabric", "node 1"},
 	"Dgraph": {func(at time.Time, node int, m string) string {
 		return fmt.Sprintf("zero%d  | I%s      17 log.go:34] %s", node, at.Format("0102 15:04:05.000000"), numbered.Replace(m))
-	}, "Zeros of Dgraph", "node 1"},
+	}, "Dgraph's Zero nodes", "node 1"},
 	"Dgraph 1.0": {func(at time.Time, _ int, m string) string {
 		return at.Format("2006/01/02 15:04:05") + " raft.go:7: INFO: " + numbered.Replace(m)
-	}, "older Dgraph", "node 1"},
+	}, "older version of Dgraph", "node 1"},
 	"crdb-v1": {func(at time.Time, node int, m string) string {
 		return fmt.Sprintf("I%s 83 vendor/go.etcd.io/etcd/raft/raft.go:7  [n%d,s1,r5/%d:/Table/{1-2}] %s", at.Format("060102 15:04:05.000000"), node+3, node, numbered.Replace(m))
 	}, "range 5 of CockroachDB", "replica 1 on n4"},
@@ -120,7 +120,7 @@ var raftFormats = map[string]struct {
 	}, "range 5 of CockroachDB", "replica 1 on n4"},
 	"the library's own logger": {func(at time.Time, _ int, m string) string {
 		return "raft" + at.Format("2006/01/02 15:04:05") + " INFO: " + numbered.Replace(m)
-	}, "a program that uses etcd's raft library", "node 1"},
+	}, "a program that uses etcd's Raft library", "node 1"},
 }
 
 // leaderKilledIn returns the raft lines of the sample leader-killed in another program's format.
@@ -207,14 +207,14 @@ func TestOtherProgramsGetAdviceThatFitsTheirTrouble(t *testing.T) {
 	const pd, repair = `[2025/03/04 09:15:00.000 +00:00] [FATAL] [main.go:117] ["run server failed"] [error=%q]`, "(?s)Make a backup first.*own procedure for replacing a member"
 	for id, row := range map[string]struct{ line, advice string }{
 		"wal-damaged":   {fmt.Sprintf(pd, "walpb: crc mismatch"), repair},
-		"port-in-use":   {fmt.Sprintf(pd, "listen tcp 192.0.2.1:2380: bind: address already in use"), "Find the process that has the port"},
+		"port-in-use":   {fmt.Sprintf(pd, "listen tcp 192.0.2.1:2380: bind: address already in use"), "Find the process that is using the port"},
 		"raft-log-lost": {"2025-03-04 09:15:00.000 UTC 0021 PANI [orderer.consensus.etcdraft] commitTo -> tocommit(9) is out of range [lastIndex(3)]. channel=a node=1", repair},
 	} {
 		reports, err := read(t, []log{{"a.log", row.line + "\n"}}).Explain(logs.Options{})
 		require.NoError(t, err, id)
 		require.Equal(t, []string{id}, reports[0].Causes)
 		require.Regexp(t, row.advice, reports[0].String())
-		require.NotContains(t, reports[0].String(), "Check that every member runs")
+		require.NotContains(t, reports[0].String(), "Check that every member is running")
 	}
 }
 
@@ -250,7 +250,7 @@ func TestThousandsOfRangesGiveAFewReports(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, reports, 5)
 	require.Contains(t, reports[0].String(), "range 1234 of CockroachDB")
-	require.Contains(t, reports[0].String(), "lines of 3000 ranges")
+	require.Contains(t, reports[0].String(), "cover 3000 ranges")
 }
 
 // Claims have no general form as advice has, so each one that names a tool of etcd must check the program itself.

@@ -198,8 +198,8 @@ func TestHostileLogsReachTheReport(t *testing.T) {
 	r.ReadAll(hostileLogs("<b>\x1b", false))
 	report := explain(t, r, logs.Options{})
 	for _, phrase := range []string{
-		"by the signal `<b>\\x1b`.", "ended with an error: `<b>\\x1b`.", "[`<b>\\x1b`:8]",
-		"`<b>\\x1b4` and ", "reading it failed: `<b>\\x1b`",
+		"stop signal at 10:00:30.000: `<b>\\x1b`.", "exited with an error: `<b>\\x1b`.", "[`<b>\\x1b`:8]",
+		"`<b>\\x1b4` and ", "missing from this report: `<b>\\x1b`",
 	} {
 		require.Contains(t, report, phrase)
 	}

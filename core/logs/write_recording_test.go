@@ -32,7 +32,7 @@ func TestFramesOfAnElection(t *testing.T) {
 	start := r.Frame(-1)
 	require.Equal(t, &view.Unknown{Role: true, Term: true, Vote: true, Leader: true, Commit: true, Log: true, Entries: true, Standing: true}, start.Nodes[0].Unknown)
 
-	stands := after(t, r, "etcd-1 stands for election in term 3.")
+	stands := after(t, r, "etcd-1 starts an election in term 3.")
 	require.Equal(t, core.Candidate.String(), stands.Nodes[0].Role)
 	require.False(t, stands.Nodes[1].Up)
 	require.Equal(t, core.NodeID(2), stands.Nodes[2].Vote, "the vote in term 2")
@@ -42,7 +42,7 @@ func TestFramesOfAnElection(t *testing.T) {
 	require.Len(t, asks.Messages, 1)
 	require.Equal(t, "vote for me in term 3?", asks.Messages[0].Label)
 
-	wins := after(t, r, "etcd-1 wins term 3.")
+	wins := after(t, r, "etcd-1 wins the election for term 3.")
 	leader, leads := wins.Leader()
 	require.True(t, leads)
 	require.Equal(t, "etcd-1", leader.Name)

@@ -13,18 +13,18 @@ import (
 
 // describeForcedCluster describes a start with --force-new-cluster.
 func (w *reportWriter) describeForcedCluster(forced *analysis.ForcedCluster) description {
-	lines, result := []*fact.Fact{forced.Start}, "makes a member the only one of its cluster"
+	lines, result := []*fact.Fact{forced.Start}, "makes a member the only member of its cluster"
 	if forced.Dropped {
 		result = "dropped all other members"
 	}
 	name := w.Cluster.ByID[forced.Start.Member].Name
 	claims := []Claim{w.claim(lines, "%s was started with `--force-new-cluster`%s, which %s.", name, w.Span(lines), result)}
 	if forced.StillRun != nil {
-		claims = append(claims, w.risk(nil, "%s still run as the old cluster, so there are two that may accept writes.", wording.NamesOf(forced.StillRun)))
+		claims = append(claims, w.risk(nil, "%s are still running as the old cluster, so there are now two clusters that may accept writes.", wording.NamesOf(forced.StillRun)))
 	}
-	loss := "Committed writes may exist only on the dropped members, so keep their data folders."
+	loss := "Committed writes may exist only on the dropped members, so keep their data directories."
 	if forced.LeftBehind {
-		loss = "The others had gone on without " + name + ": committed writes may exist only on the dropped members, so keep their data folders."
+		loss = "The other members had continued without " + name + ". Committed writes may exist only on the dropped members, so keep their data directories."
 	}
 	if forced.Dropped || w.Cluster.ProvenVoters() == nil {
 		claims = append(claims, w.risk(nil, "%s", loss))
@@ -39,7 +39,7 @@ func (w *reportWriter) describeLostMajority(absences analysis.LostMajority) desc
 	for _, a := range absences {
 		gone, proofs = append(gone, a.Member), append(proofs, a.StopEvidence())
 	}
-	return summaryOnly(w.claim(proofs, "The cluster lost its majority with %s, so no write could succeed until a new cluster was forced.", wording.NamesOf(gone)))
+	return summaryOnly(w.claim(proofs, "The cluster lost quorum when it lost %s, so no write could succeed until a new cluster was forced.", wording.NamesOf(gone)))
 }
 
 // describeSplit describes servers that run as separate clusters. Only the report about the first of them has the details.
@@ -47,25 +47,25 @@ func (w *reportWriter) describeSplit(f *analysis.Finding, all analysis.Split) de
 	strays, restored := all.Strays()
 	switch {
 	case slices.Contains(strays, w.Cluster):
-		return always(w.claim(f.Lines, "This report is about %s after the restore; the first report says what to do.", serversOf(w.Cluster)))
+		return always(w.claim(f.Lines, "This report is about %s after the restore. See the first report for what to do.", serversOf(w.Cluster)))
 	case all[0] != w.Cluster:
-		return always(w.claim(f.Lines, "%s ran as one of these separate clusters; the first report says what to do.", serversOf(w.Cluster)))
+		return always(w.claim(f.Lines, "%s ran as one of several separate clusters. See the first report for what to do.", serversOf(w.Cluster)))
 	case len(strays) > 0:
 		return w.describeStrays(f, strays, restored)
 	}
 	names := analysis.Map(all, serversOf)
 	slices.SortFunc(names, analysis.CompareNames)
-	who := "The servers run as " + wording.SpellNumber(len(names)) + " separate clusters"
+	who := "The servers are running as " + wording.SpellNumber(len(names)) + " separate clusters"
 	if !w.Anonymous {
 		who += " (" + strings.Join(wording.ShortenList(names, "other"), "; ") + ")"
 	}
-	reason := ", although they were one before"
+	reason := ", although they used to be one cluster"
 	if len(w.Cluster.Members) > 0 && all[1].ByID[w.Cluster.Members[0].ID] != nil {
-		reason = " with the same member id, as after a restore without `--initial-cluster`"
+		reason = " with the same member ID, as happens after a restore without `--initial-cluster`"
 	}
 	return always(
 		w.claim(f.Lines, "%s%s.", who, reason),
-		w.risk(nil, "Each that has a majority accepts writes by itself, so clients can read different values for one key."),
+		w.risk(nil, "Each cluster that has a quorum accepts writes independently, so clients can read different values for the same key."),
 	)
 }
 
@@ -74,11 +74,11 @@ func (w *reportWriter) describeStrays(f *analysis.Finding, strays []*analysis.Cl
 	starts := analysis.Map(restored, func(m *analysis.Member) *fact.Fact { return analysis.First(m.Facts, (*fact.Fact).IsRestoredStart) })
 	who := wording.NamesOf(restored) + english.Choose(len(restored), " was", " were")
 	if w.Anonymous { // Each cluster numbers its members by itself.
-		who = "A part of the cluster was"
+		who = "Part of the cluster was"
 	}
 	risk := "The restored data lacks the writes that the cluster accepted after the snapshot."
 	if slices.ContainsFunc(strays, func(c *analysis.Cluster) bool { return len(c.Leaderships) > 0 }) {
-		risk = "The restored data has had a leader, too, so each side may have writes that the other lacks."
+		risk = "The restored side has also had a leader, so each side may have writes that the other lacks."
 	}
 	return always(
 		w.claim(slices.Concat(starts, f.Lines), "%s restored from a snapshot, but the other members kept their data and still have a leader.", who),
@@ -95,18 +95,18 @@ func serversOf(cluster *analysis.Cluster) string {
 func (w *reportWriter) describeOrigin(f *analysis.Finding) description {
 	switch f.ID {
 	case analysis.IDRestored:
-		return always(w.claim(f.Lines, "The cluster started from a restored snapshot%s, so it lacks any writes that came after that snapshot.", w.Span(f.Lines)))
+		return always(w.claim(f.Lines, "The cluster started from a restored snapshot%s, so it lacks any writes made after the snapshot was taken.", w.Span(f.Lines)))
 	case analysis.IDPartlyRestored:
 		return always(
-			w.guess(f.Lines, "Probably only a part of the cluster was restored%s: %s joined it with the data from before.", w.Span(f.Lines), wording.NamesOf(f.Members)),
-			w.risk(nil, "The members' data may differ, although all look healthy, or the old data may have undone the restore."),
+			w.guess(f.Lines, "Probably only part of the cluster was restored%s: %s joined the restored cluster with data from before the restore.", w.Span(f.Lines), wording.NamesOf(f.Members)),
+			w.risk(nil, "The members' data may differ even though they all look healthy, or the old data may have undone the restore."),
 		)
 	}
-	risk := w.risk(nil, "It has none of the earlier cluster's keys.")
+	risk := w.risk(nil, "The new cluster has none of the previous cluster's keys.")
 	if len(f.Members) > 0 {
-		risk = w.risk(nil, "%s joined it with the earlier cluster's data, so the members' data may differ.", wording.NamesOf(f.Members))
+		risk = w.risk(nil, "%s joined the new cluster with the previous cluster's data, so the members' data may differ.", wording.NamesOf(f.Members))
 	}
-	return always(w.claim(f.Lines, "The members started without data%s, and founded a new cluster in place of the earlier one.", w.Span(f.Lines)), risk)
+	return always(w.claim(f.Lines, "The members started without data%s, and bootstrapped a new cluster in place of the previous one.", w.Span(f.Lines)), risk)
 }
 
 // markReplaced makes the report about a cluster that no longer runs a matter of the past.
@@ -117,5 +117,5 @@ func (w *reportWriter) markReplaced() {
 	for i := range w.out.Summary {
 		w.out.Summary[i].Status = recording.NoStatus
 	}
-	w.out.Summary = slices.Insert(w.out.Summary, 0, w.claim(nil, "This cluster no longer runs: later lines show its servers in another one."))
+	w.out.Summary = slices.Insert(w.out.Summary, 0, w.claim(nil, "This cluster is no longer running: later log lines show its servers in a different cluster."))
 }

@@ -22,8 +22,8 @@ func TestAForcedClusterMayLackWrites(t *testing.T) {
 		reports, err := read(t, sample(t, pattern)).Explain(logs.Options{})
 		require.NoError(t, err)
 		summary, advice, _ := strings.Cut(reports[0].String(), "## What to do now")
-		require.Regexp(t, "writes may exist only on the dropped members, so keep their data folders", summary, pattern)
-		require.Regexp(t, "do not empty their data folders|Copy every data folder", advice, pattern)
+		require.Regexp(t, "writes may exist only on the dropped members, so keep their data directories", summary, pattern)
+		require.Regexp(t, "do not empty their data directories|Copy every data directory", advice, pattern)
 		require.NotRegexp(t, "has the only (current )?copy", summary+advice, pattern)
 	}
 }
@@ -39,7 +39,7 @@ func TestTheSummaryPointsOutDiscardedEntries(t *testing.T) {
 		),
 	} {
 		summary, advice, _ := strings.Cut(explain(t, read(t, given), logs.Options{}), "## What to do now")
-		require.Regexp(t, "discarded uncommitted WAL entries.*can be acknowledged writes", summary, name)
+		require.Regexp(t, "discarded uncommitted WAL entries.*may include acknowledged writes", summary, name)
 		require.Contains(t, advice, "docs/recovery.md", name)
 	}
 }
@@ -52,7 +52,7 @@ func TestMembersThatWereRestoredApartAreSeparateClusters(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []string{"separate-clusters"}, reports[0].Causes)
 	require.Contains(t, reports[0].Summary[0].Text, "three separate clusters (e1; e2; e3)")
-	require.Regexp(t, `^Copy every data folder\..*On e1.*On e2.*On e3`, reports[0].Next[1].Text)
+	require.Regexp(t, `^Copy every data directory\..*On e1.*On e2.*On e3`, reports[0].Next[1].Text)
 	require.NotRegexp(t, `\be[123]\b`, explain(t, r, logs.Options{Anonymous: true}))
 
 	twice := explain(t, read(t, []log{all[0], {"copy.log", all[0].text}}), logs.Options{})
@@ -80,9 +80,9 @@ func TestAnAlarmFromBeforeTheLogsIsNotRuledOut(t *testing.T) {
 func TestAccountsHaveTheWarnings(t *testing.T) {
 	t.Parallel()
 	for pattern, phrase := range map[string]string{
-		"recoveries/forced-from-stale-member-3.4/*": "keep their data folders",
+		"recoveries/forced-from-stale-member-3.4/*": "keep their data directories",
 		"recoveries/restore-split-in-three-3.4/*":   "separate clusters",
-		"forms/all-sorted-no-names.json.gz":         "may mix several members",
+		"forms/all-sorted-no-names.json.gz":         "may mix lines from several members",
 	} {
 		var sources []logs.Source
 		for _, l := range sample(t, pattern) {
@@ -102,7 +102,7 @@ func TestAStrangersCallsDoNotHideAMemberThatIsDown(t *testing.T) {
 	reports, err := read(t, sample(t, "recoveries/stranger-and-follower-down-3.4/*")).Explain(logs.Options{})
 	require.NoError(t, err)
 	require.Equal(t, []string{"member-down", "cluster-id-mismatch"}, reports[0].Causes)
-	require.Regexp(t, `^Check that you meant `, reports[0].Next[0].Text)
+	require.Regexp(t, `^[^.]* started with no data, so check that this was intended`, reports[0].Next[0].Text)
 	require.Regexp(t, `^Bring back e3\. `, reports[0].Next[1].Text)
 }
 
@@ -112,8 +112,8 @@ func TestAMemberThatMissedTheRestoreIsNamed(t *testing.T) {
 	require.NoError(t, err)
 	now := reports[len(reports)-1]
 	require.Equal(t, "partly-restored", now.Causes[0])
-	require.Contains(t, now.Summary[0].Text, "c joined it with the data from before")
-	require.Contains(t, now.Next[1].Text, "Copy every data folder")
+	require.Contains(t, now.Summary[0].Text, "c joined the restored cluster with data from before")
+	require.Contains(t, now.Next[1].Text, "Copy every data directory")
 }
 
 func TestMembersThatStillHaveALeaderAreNotRestored(t *testing.T) {
@@ -135,7 +135,7 @@ func TestMembersThatStillHaveALeaderAreNotRestored(t *testing.T) {
 			require.Len(t, reports, 1)
 			require.NotRegexp(t, "(?i)finish the restore|Choose one|two separate clusters|without `--initial-cluster`|only needs a start", reports[0].String())
 			require.Equal(t, []string{"raft-log-lost", "member-rolled-back"}, reports[0].Causes[:2])
-			require.Regexp(t, `(?s)m3 came back with the data of a restored snapshot.*Don't restore the other members.*Replace m3`, reports[0].String())
+			require.Regexp(t, `(?s)m3 came back with data restored from a snapshot.*Don't restore the other members.*Replace m3`, reports[0].String())
 		})
 	}
 }
@@ -146,7 +146,7 @@ func TestAVoteWithoutDataPutsWritesAtRisk(t *testing.T) {
 	m1, m2, m3 := all[0], all[1], all[2]
 	restart := strings.LastIndex(m2.text[:strings.LastIndex(m2.text, "starting an etcd server")], "\n") + 1
 	before, after := log{"m2.log.1", m2.text[:restart]}, log{m2.name, m2.text[restart:]}
-	const atRisk = `(?s)^m2 came back without its data.*may now exist only on m3\..*start nothing.*Copy every data folder\..*On m3`
+	const atRisk = `(?s)^m2 came back without its data.*may now exist only on m3\..*don't start any member.*Copy every data directory\..*On m3`
 	for name, row := range map[string]struct {
 		input []log
 		says  string
@@ -155,7 +155,7 @@ func TestAVoteWithoutDataPutsWritesAtRisk(t *testing.T) {
 		"without m3":                   {[]log{m1, m2}, atRisk},
 		"rotated, the newest first":    {[]log{m3, after, before, m1}, atRisk},
 		"m2's log begins at its start": {[]log{m1, after, m3}, atRisk},
-		"without m2":                   {[]log{m1, m3}, "Bring back.*another member has come back empty.*docs/recovery.md.*copy its data folder"},
+		"without m2":                   {[]log{m1, m3}, "Bring back.*another member has come back without its data.*docs/recovery.md.*copy its data directory"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

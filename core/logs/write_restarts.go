@@ -11,10 +11,10 @@ import (
 // describeFatalError describes the first error of a process that the table of causes lacks.
 func (w *reportWriter) describeFatalError(line *fact.Fact, l *analysis.Lifeline) (d description) {
 	name, lines := w.Subject(line), []*fact.Fact{line}
-	d.summary = []Claim{w.claim(lines, "%s ended with an error that this report cannot explain: %s.", name, w.Quote(line.Text))}
+	d.summary = []Claim{w.claim(lines, "%s exited with an error that this report cannot explain: %s.", name, w.Quote(line.Text))}
 	if !slices.ContainsFunc(w.Cluster.Absences, func(a *analysis.Absence) bool { return a.Failed() && a.Member.ID == l.ID }) {
-		d.incident = Incident{When: w.When(line), Title: name + " ended with an error"}
-		d.incident.Claims = []Claim{w.claim(lines, "Its first error was %s.", w.Quote(line.Text))}
+		d.incident = Incident{When: w.When(line), Title: name + " exited with an error"}
+		d.incident.Claims = []Claim{w.claim(lines, "The first error was %s.", w.Quote(line.Text))}
 	}
 	return d
 }
@@ -24,22 +24,22 @@ func (w *reportWriter) describeLoop(f *analysis.Finding, loop *analysis.RestartL
 	lines, first, last := f.Lines, loop.Processes[0], loop.Last()
 	name, often := w.Subject(lines[0]), wording.FormatOccurrences(len(lines))
 	d.incident = Incident{When: w.When(lines[0]), Title: name + " was in a restart loop"}
-	d.incident.Claims = []Claim{w.claim(lines, "It ended %s%s.", often, w.Span(lines))}
+	d.incident.Claims = []Claim{w.claim(lines, "%s exited %s%s.", name, often, w.Span(lines))}
 	if last.To > first.To {
 		often += " in " + wording.FormatDuration(last.To-first.To)
 	}
 	switch {
 	case last.Failed():
 		if loop.HasReason && !f.Over {
-			d.effect = []Claim{w.risk(lines, "%s ended with an error %s, so another restart alone is unlikely to help.", name, often)}
+			d.effect = []Claim{w.risk(lines, "%s exited with an error %s, so another restart alone is unlikely to help.", name, often)}
 		}
 	case last.Exit != nil:
-		d.summary = []Claim{w.claim(lines, "Something outside %s kept stopping %s: it was told to stop %s.", w.ProgramName(), w.Object(lines[0]), often)}
+		d.summary = []Claim{w.claim(lines, "Something outside %s kept stopping %s: it received a stop signal %s.", w.ProgramName(), w.Object(lines[0]), often)}
 	default:
-		d.summary = []Claim{w.claim(lines, "%s ended %s and was started again, and its log does not say why.", name, often)}
+		d.summary = []Claim{w.claim(lines, "%s exited %s and was restarted. Its log does not show why it exited.", name, often)}
 	}
 	if p := loop.Recovered; p != nil {
-		d.summary = append(d.summary, w.claim(nil, "Its next run lasted at least %s.", wording.FormatDuration(p.To-p.From)))
+		d.summary = append(d.summary, w.claim(nil, "After that, %s ran for at least %s.", w.Object(lines[0]), wording.FormatDuration(p.To-p.From)))
 	}
 	return d
 }

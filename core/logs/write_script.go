@@ -17,7 +17,7 @@ import (
 )
 
 // ErrNoElection is returned if the logs do not show who won a term.
-var ErrNoElection = errors.New("no won election")
+var ErrNoElection = errors.New("no successful election")
 
 // Script returns a script that reproduces an election of the logs with the real library: the same members
 // time out, vote and win in the same order. Term 0 selects the election that ended the longest period
@@ -95,7 +95,7 @@ func writeScript(d *analysis.Cluster, g *analysis.LeaderGap, o Options) string {
 		p.line("campaign %d", p.number(g.Before.Leader))
 		p.line("run until every.leader = %s and every.log = every.log", p.node(g.Before.Leader))
 		p.term = 1
-		p.line("say %s leads. Terms count from 1 here.", p.label(g.Before.Leader))
+		p.line("say %s is the leader. In this simulation, terms start at 1.", p.label(g.Before.Leader))
 		p.writeLeaderLoss(g)
 	}
 	p.writeFailedElections(g)
@@ -157,7 +157,7 @@ func (sw *scriptWriter) say(at record.Time, coarse bool, format string, args ...
 func (sw *scriptWriter) writeHeader(g *analysis.LeaderGap) {
 	sw.line("glassraft 1")
 	sw.line("config prevote=%t checkquorum=true", sw.Cluster.PreVote)
-	sw.line("title %s wins, as %s won term %d", sw.node(g.After.Leader), g.After.Leader.Name, g.After.Term)
+	sw.line("title %s wins, as %s won the election for term %d", sw.node(g.After.Leader), g.After.Leader.Name, g.After.Term)
 	var names, numbers []string
 	for _, m := range sw.nodes {
 		names, numbers = append(names, fmt.Sprintf("%s is %s", sw.node(m), m.Name)), append(numbers, fmt.Sprint(sw.number(m)))
@@ -166,8 +166,8 @@ func (sw *scriptWriter) writeHeader(g *analysis.LeaderGap) {
 	if sw.Cluster.AssumesElectionTimeout() {
 		verb = "is assumed to be"
 	}
-	sw.line("\n# Made from logs of %s. %s.", program, say.List(names))
-	sw.line("# The election timeout %s %s there and 150 ms here. Terms count from 1 here.", verb, wording.FormatDuration(sw.Cluster.ElectionTimeout))
+	sw.line("\n# Generated from the logs of %s. %s.", program, say.List(names))
+	sw.line("# The election timeout %s %s in the real cluster, and is 150 ms here. Terms start at 1 here.", verb, wording.FormatDuration(sw.Cluster.ElectionTimeout))
 	sw.line("log-level none")
 	sw.line("add-nodes %d voters=(%s)", len(sw.nodes), strings.Join(numbers, ","))
 }
@@ -178,10 +178,10 @@ func (sw *scriptWriter) writeLeaderLoss(g *analysis.LeaderGap) {
 	n := sw.number(g.Before.Leader)
 	switch g.Cause {
 	case analysis.CauseTransfer:
-		sw.say(g.From, g.Coarse, "%s hands over to %s.", who, sw.label(g.After.Leader))
+		sw.say(g.From, g.Coarse, "%s transfers leadership to %s.", who, sw.label(g.After.Leader))
 		sw.line("transfer-leadership from=%d to=%d", n, sw.number(g.After.Leader))
 	case analysis.CauseNoQuorum:
-		sw.say(g.From, g.Coarse, "%s loses its majority.", who)
+		sw.say(g.From, g.Coarse, "%s loses its quorum.", who)
 		for _, a := range g.Absences {
 			sw.crash(a.Member)
 		}
@@ -192,7 +192,7 @@ func (sw *scriptWriter) writeLeaderLoss(g *analysis.LeaderGap) {
 		sw.writeRestarts(g)
 	case analysis.CauseHigherTerm:
 		by := sw.node(g.Disruptor)
-		sw.say(g.From, g.Coarse, "%s has been cut off. It has stood for election again and again, while the others wrote.", sw.label(g.Disruptor))
+		sw.say(g.From, g.Coarse, "%s has been cut off. It has started one election after another, while the other members accepted writes.", sw.label(g.Disruptor))
 		sw.isolate(g.Disruptor)
 		sw.line("propose %d set x 1", n)
 		sw.term = isolatedTerm
@@ -202,7 +202,7 @@ func (sw *scriptWriter) writeLeaderLoss(g *analysis.LeaderGap) {
 		sw.line("heal")
 		sw.line("run until %s.role != leader within 5s", leader)
 	case analysis.CauseDisk:
-		sw.say(g.From, g.Coarse, "The disk of %s does not finish a write.", who)
+		sw.say(g.From, g.Coarse, "A disk write on %s hangs.", who)
 		sw.line("disk %d hang", n)
 		sw.line("propose %d set x 1", n)
 		sw.down[g.Before.Leader] = true
@@ -274,7 +274,7 @@ func (sw *scriptWriter) writeFailedElections(g *analysis.LeaderGap) {
 			break
 		}
 		by := sw.node(t.Candidate)
-		sw.say(t.At, t.Began.Coarse, "%s stands for election and loses.", sw.label(t.Candidate))
+		sw.say(t.At, t.Began.Coarse, "%s starts an election and loses.", sw.label(t.Candidate))
 		sw.writeTimeouts(t.Candidate)
 		sw.term++
 		sw.line("run until %s.term = %d and %[1]s.role = follower within 5s", by, sw.term)
@@ -286,7 +286,7 @@ func (sw *scriptWriter) writeFailedElections(g *analysis.LeaderGap) {
 func (sw *scriptWriter) writeElection(g *analysis.LeaderGap) {
 	winner := sw.node(g.After.Leader)
 	if g.Cause != analysis.CauseTransfer {
-		sw.say(g.To, g.After.Began.Coarse, "%s stands for election.", sw.label(g.After.Leader))
+		sw.say(g.To, g.After.Began.Coarse, "%s starts an election.", sw.label(g.After.Leader))
 		if g.Before != nil {
 			sw.writeTimeouts(g.After.Leader)
 		}
@@ -320,13 +320,13 @@ func (sw *scriptWriter) writeOldLeaderReturn(g *analysis.LeaderGap) bool {
 	n := sw.number(old)
 	switch {
 	case g.Cause == analysis.CauseDisk:
-		sw.line("\nsay The disk of %s works again.\ndisk %d 100%%", sw.label(old), n)
+		sw.line("\nsay The disk on %s works again.\ndisk %d 100%%", sw.label(old), n)
 	case g.Cause == analysis.CausePause:
-		sw.line("\nsay %s goes on, and hears that it no longer leads.\nresume %d", sw.label(old), n)
+		sw.line("\nsay %s resumes, and learns that it is no longer the leader.\nresume %d", sw.label(old), n)
 	case g.Cause == analysis.CauseStopped && !g.Absences[0].Returned && old != g.After.Leader:
 		return false
 	case g.Cause == analysis.CauseStopped:
-		sw.say(g.Absences[0].To, false, "%s starts again.", sw.label(old))
+		sw.say(g.Absences[0].To, false, "%s restarts.", sw.label(old))
 		sw.line("restart %d", n)
 	default:
 		if old == g.After.Leader {
@@ -344,14 +344,14 @@ func (sw *scriptWriter) writeRemedy(g *analysis.LeaderGap) {
 	more := len(sw.nodes) + 2
 	switch {
 	case g.Cause == analysis.CauseHigherTerm && !sw.Cluster.PreVote:
-		sw.line("\nsay Now change prevote=false to prevote=true above. While %s is cut off, its term no longer rises, and the script stops where it waits for that: the trouble does not begin.", sw.label(g.Disruptor))
+		sw.line("\nsay Now change prevote=false to prevote=true above. While %s is cut off, its term no longer increases, so the problem never starts. The script then stops at the line that waits for the higher term.", sw.label(g.Disruptor))
 	case g.Cause == analysis.CauseNoQuorum && len(g.Absences) > 0 && len(g.Absences) <= (more-1)/2 && more <= core.NodesMax:
 		var numbers []string
 		for i := range more {
 			numbers = append(numbers, fmt.Sprint(i+1))
 		}
-		sw.line("\nsay Now try it with %s voters: add-nodes %d voters=(%s). %s then keeps its majority, and the script stops where it waits for the loss.", wording.SpellNumber(more), more, strings.Join(numbers, ","), sw.label(g.Before.Leader))
+		sw.line("\nsay Now try it with %s voters: add-nodes %d voters=(%s). %s then keeps its quorum, and the script stops at the line that waits for it to step down.", wording.SpellNumber(more), more, strings.Join(numbers, ","), sw.label(g.Before.Leader))
 	case g.Cause == analysis.CauseDisk:
-		sw.line("\nsay Only a faster disk prevents this. No setting of Raft does.")
+		sw.line("\nsay Only a faster disk prevents this. No Raft setting does.")
 	}
 }

@@ -110,5 +110,5 @@ func TestScriptNeedsAnElection(t *testing.T) {
 	t.Parallel()
 	_, err := read(t, sample(t, "leader-killed/*")).Script(9, logs.Options{})
 	require.ErrorIs(t, err, logs.ErrNoElection)
-	require.EqualError(t, err, "no won election in term 9 (the logs have terms 2, 3)")
+	require.EqualError(t, err, "no successful election in term 9 (the logs have terms 2, 3)")
 }

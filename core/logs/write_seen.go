@@ -34,27 +34,27 @@ func (w *reportWriter) writeSeen() {
 
 // describeStart describes the last start of a member's raft. It says "last" only if no process and no fatal error follows.
 func (w *reportWriter) describeStart(m *analysis.Member, start *fact.Fact) Claim {
-	how := fmt.Sprintf("in term %d", start.Term)
+	state, when := fmt.Sprintf("was in term %d", start.Term), ""
 	if analysis.IsFirstStart(start) {
-		how = "empty"
+		state = "had no data"
 	}
 	started := analysis.Filter(m.Processes, func(p reading.Process) bool { return p.HasStart && !p.Starting })
 	if len(started) > 0 && started[len(started)-1].Revision > 1 { // An empty database has revision 1.
-		how += fmt.Sprintf(", with revision %d in its database", started[len(started)-1].Revision)
+		state += fmt.Sprintf(" and had revision %d in its database", started[len(started)-1].Revision)
 	}
 	if start.At > 0 {
-		how += ", at " + w.FormatTime(start.At, true)
+		when = " at " + w.FormatTime(start.At, true)
 	}
 	later := analysis.Filter(m.Processes, func(p reading.Process) bool { return p.To > start.At && (p.From > start.At || p.Failed()) })
 	if i := slices.IndexFunc(later, func(p reading.Process) bool { return p.From > start.At && p.Starting && p.Failed() }); i >= 0 {
-		return w.claim([]*fact.Fact{start, later[i].LastWords()}, "%s started %s, and a later start failed.", m.Name, how)
+		return w.claim([]*fact.Fact{start, later[i].LastWords()}, "%s %s when it started%s. A later attempt to start it failed.", m.Name, state, when)
 	}
 	follows := func(p reading.Process) bool { return p.HasRun() && p.FirstLine > start.Line }
 	hasOtherCluster := w.Cluster.Successor != nil || len(w.Cluster.Logs.OwnClusterStarts[m.ID]) > 0
 	if len(later) > 0 || hasOtherCluster || slices.ContainsFunc(w.Cluster.Logs.Streams[start.Stream].Processes, follows) {
-		return w.claim([]*fact.Fact{start}, "%s started %s.", m.Name, how)
+		return w.claim([]*fact.Fact{start}, "%s %s when it started%s.", m.Name, state, when)
 	}
-	return w.claim([]*fact.Fact{start}, "%s last started %s.", m.Name, how)
+	return w.claim([]*fact.Fact{start}, "%s %s when it last started%s.", m.Name, state, when)
 }
 
 // logEnding is the ending of one writer's log, which may have been rotated into several files.
@@ -104,11 +104,11 @@ func describeEndings(v *wording.Voice, isWanted func(file int) bool) (claims []C
 			add("The last line of %s is the error %s.", e.lineFile, e.Last)
 			continue
 		}
-		add("The last error of %s is %s.", e.errorFile, e.Error)
+		add("The last error in %s is %s.", e.errorFile, e.Error)
 		add("The last line of %s is %s.", e.lineFile, e.Last)
 	}
 	if more := len(all) - seenLogsMax; more > 0 {
-		claims = append(claims, Claim{Text: "This list leaves out " + english.CountInProse(more, "log") + "."})
+		claims = append(claims, Claim{Text: "This list omits " + english.CountInProse(more, "log") + "."})
 	}
 	return claims
 }

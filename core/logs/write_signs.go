@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
@@ -23,11 +22,14 @@ func (w *reportWriter) describeCause(f *analysis.Finding, known *analysis.KnownC
 	for _, line := range f.Lines {
 		count += int(line.Count)
 	}
-	evidence := fmt.Sprintf("The logs have %s about it%s", english.CountInProse(count, "line"), w.Span(f.Lines))
+	evidence := "This problem was logged " + wording.FormatOccurrences(count) + w.Span(f.Lines)
 	switch quotation := w.Quote(known.Quoted.Quote); {
 	case known.Quoted.Took > 0 && known.OwnRank >= cause.Degraded: // The duration says more than the message.
-		evidence += ": " + quotation
+		evidence += ", as in " + quotation
 	case quotation != wording.Redacted:
+		if f.Main { // dropRepeats removes the quotation from the incident.
+			evidence += " (the message is quoted at the top of this report)"
+		}
 		log := "The log"
 		if m := w.Cluster.WriterOf(known.Quoted); m != nil && (len(f.Members) > 1 || !strings.Contains(f.Row.Says, "{member}")) {
 			log += " of " + m.Name
@@ -38,16 +40,13 @@ func (w *reportWriter) describeCause(f *analysis.Finding, known *analysis.KnownC
 	isOtherLine := func(line *fact.Fact) bool { return line.Member == 0 || line.Kind != fact.SlowDisk }
 	hasOwnIncident := f.ID == analysis.IDSlowDisk && !slices.ContainsFunc(f.Lines, isOtherLine) // see slowDiskIncident
 	if !hasOwnIncident && !known.ToldByCampaigns {
-		d.incident = Incident{When: w.When(f.Lines[0]), Title: f.Row.Label, Claims: []Claim{w.claim(f.Lines, "%s.", evidence)}}
+		d.incident = Incident{When: w.When(f.Lines[0]), Title: strings.TrimPrefix(wording.NamesOf(f.Members)+": "+f.Row.Label, ": "), Claims: append(slices.Clone(d.summary), w.claim(f.Lines, "%s.", evidence))}
 		if f.ID == cause.ClusterIDMismatch && !w.Anonymous {
 			d.incident.Claims = append(d.incident.Claims, w.listClusterIDs(f.Lines)...)
 		}
 	}
 	if f.ID == cause.EntriesDiscarded { // No other trouble may hide that writes can be lost.
 		d.effect = d.summary
-	}
-	if !f.Main { // The summary leaves it out, so the incident has to name the cause.
-		d.incident.Claims = slices.Concat(d.summary, d.incident.Claims)
 	}
 	return d
 }
@@ -58,11 +57,11 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 	verdict.Guess = f.Row.Guess
 	switch m := known.Founder; {
 	case m != nil:
-		verdict = w.claim(slices.Concat(w.Cluster.Logs.OwnClusterStarts[m.ID], f.Lines), "%s founded a cluster of its own, so its cluster id differed from that of its peers", m.Name)
+		verdict = w.claim(slices.Concat(w.Cluster.Logs.OwnClusterStarts[m.ID], f.Lines), "%s bootstrapped a cluster of its own, so its cluster ID did not match its peers' cluster ID", m.Name)
 	case known.Moved != nil:
-		verdict = w.claim(f.Lines, "%s started with another peer URL than the cluster had for it, so its peers called the old one in vain", known.Moved.Name)
+		verdict = w.claim(f.Lines, "%s started with a different peer URL from the one registered in the cluster, so its peers kept trying the old URL without success", known.Moved.Name)
 	case known.IsStranger && f.ID == cause.ClusterIDMismatch:
-		verdict = w.claim(f.Lines, "A process with another cluster id called this cluster, and was turned away")
+		verdict = w.claim(f.Lines, "A process with a different cluster ID contacted this cluster and was rejected")
 	}
 	var blocked []*analysis.Member
 	for _, c := range known.Blocked {
@@ -72,15 +71,15 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 	namesNobody := f.IsObstacle() && known.Founder == nil && !strings.Contains(f.Row.Says, "{")
 	switch ends := w.commonEnds(f.Lines); {
 	case len(blocked) == 0 && namesNobody && len(ends) == 1:
-		verdict.Text += "; that affected the connections of " + wording.NamesOf(ends)
+		verdict.Text += ". This affected connections to or from " + wording.NamesOf(ends)
 	case len(blocked) == 0:
 	case f.Row.IsAboutWriter() && len(blocked) == len(f.Members) && !slices.ContainsFunc(f.Members, isOther):
-		verdict.Text += ", and so got no majority"
+		verdict.Text += ", and therefore could not win an election"
 	default:
-		verdict.Text += "; " + wording.NamesOf(blocked) + " got no majority"
+		verdict.Text += "; " + wording.NamesOf(blocked) + " could not win an election"
 	}
 	if f.Over && known.OwnRank < cause.Degraded && !w.Cluster.IsOld(f.Lines) { // Silence proves no end.
-		verdict.Text += "; that has ended"
+		verdict.Text += ". This problem has since ended"
 	}
 	verdict.Text += "."
 	return []Claim{verdict}
@@ -99,7 +98,7 @@ func (w *reportWriter) listClusterIDs(lines []*fact.Fact) (claims []Claim) {
 	}
 	delete(proofs, 0)
 	for _, id := range slices.Sorted(maps.Keys(proofs))[:min(len(proofs), wording.ListedNamesMax)] {
-		owners := cmp.Or(say.List(wording.ShortenList(members[id], "other")), "a member that the lines don't name")
+		owners := cmp.Or(say.List(wording.ShortenList(members[id], "other")), "a member that the logs don't name")
 		claims = append(claims, w.claim(proofs[id], "The cluster ID %x belongs to %s.", id, owners))
 	}
 	return claims
@@ -123,11 +122,11 @@ func (w *reportWriter) explainEnd(f *analysis.Finding, known *analysis.KnownCaus
 	case known.RepairedBy != nil:
 		return []Claim{w.risk([]*fact.Fact{known.RepairedBy}, "A repair followed at %s, but these logs do not show whether the alarm has been cleared.", w.FormatTime(w.Cluster.TimeOf(known.RepairedBy), true))}
 	case known.IsStale:
-		return []Claim{w.risk(last, "The last sign of that is at %s, %s before the logs end; they do not show whether an alarm is still on.", at, since)}
+		return []Claim{w.risk(last, "The problem was last logged at %s, %s before the logs end. The logs do not show whether an alarm is still active.", at, since)}
 	case known.Settled != nil:
-		return []Claim{w.claim([]*fact.Fact{known.Settled.Proof}, "A later change succeeded, at %s.", w.FormatTime(known.Settled.At, true))}
+		return []Claim{w.claim([]*fact.Fact{known.Settled.Proof}, "A later membership change succeeded at %s.", w.FormatTime(known.Settled.At, true))}
 	case f.Over && w.Cluster.End-w.Cluster.TimeOf(last[0]) >= record.Second && last[0].At > 0:
-		return []Claim{w.claim(last, "The last sign of that is at %s, %s before the logs end.", at, since)}
+		return []Claim{w.claim(last, "The problem was last logged at %s, %s before the logs end.", at, since)}
 	}
 	return nil
 }
@@ -136,7 +135,7 @@ func (w *reportWriter) explainEnd(f *analysis.Finding, known *analysis.KnownCaus
 func (w *reportWriter) explainCleared(f *fact.Fact) Claim {
 	c := w.claim([]*fact.Fact{f}, "%s", f.Cause().Says)
 	if f.At > 0 {
-		c.Text += fmt.Sprintf(" That was at %s.", w.FormatTime(w.Cluster.TimeOf(f), true))
+		c.Text += fmt.Sprintf(" This happened at %s.", w.FormatTime(w.Cluster.TimeOf(f), true))
 	}
 	return c
 }

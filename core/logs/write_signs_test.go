@@ -15,7 +15,7 @@ func TestOnlyAnInstalledSnapshotCountsAsArrived(t *testing.T) {
 		`"msg":"sending database snapshot","snapshot-index":52000,"remote-peer-id":"b2b2b2b2b2b2b2b2"}` + "\n"}
 	follower := log{"follower.log", `{"level":"info","ts":"2026-05-04T10:00:01.100Z","logger":"raft","caller":"etcdserver/zap_raft.go:77",` +
 		`"msg":"b2b2b2b2b2b2b2b2 [commit: 52000] restored snapshot [index: 52000, term: 2]"}` + "\n"}
-	const arrived = "got a full copy of the data"
+	const arrived = "received a snapshot"
 
 	text := explain(t, read(t, []log{leader}), logs.Options{})
 	require.Contains(t, text, "The leader started sending S1 a snapshot")
@@ -36,10 +36,10 @@ func TestAClusterIDMismatchGivesTheIDsAndTheFlagForNewMembers(t *testing.T) {
 	require.Contains(t, text, "The cluster ID d4d4d4d4d4d4d4d4 belongs to a1a1a1a1a1a1a1a1.")
 	require.Contains(t, text, "The cluster ID c1c1c1c1c1c1c1c1 belongs to b2b2b2b2b2b2b2b2.")
 	require.Contains(t, text, "`--initial-cluster-state=existing`")
-	require.NotContains(t, text, "no lines about raft")
+	require.NotContains(t, text, "no lines about Raft")
 
 	received := log{"etcd.log", strings.Replace(mismatch[0].text, "remote-peer-id", "remote-peer-server-name", 1)}
-	require.Contains(t, explain(t, read(t, []log{received}), logs.Options{}), "c1c1c1c1c1c1c1c1 belongs to a member that the lines don't name")
+	require.Contains(t, explain(t, read(t, []log{received}), logs.Options{}), "c1c1c1c1c1c1c1c1 belongs to a member that the logs don't name")
 
 	require.NotRegexp(t, "a1a1|b2b2|c1c1|d4d4", explain(t, read(t, mismatch), logs.Options{Anonymous: true}))
 }

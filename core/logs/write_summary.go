@@ -55,10 +55,10 @@ func (w *reportWriter) writeSummary() {
 		add(w.claim(nil, "The heartbeat interval is %s, far below etcd's default of 100 ms.", wording.FormatDuration(interval)))
 	}
 	if n := len(w.Cluster.Logs.ReadErrors); n > 0 {
-		add(w.claim(nil, "%s could not be read to the end, so this report may miss something.", say.Capitalise(english.CountInProse(n, "log"))))
+		add(w.claim(nil, "%s could not be read to the end, so this report may be incomplete.", say.Capitalise(english.CountInProse(n, "log"))))
 	}
 	if w.Cluster.End == 0 && len(w.Cluster.Facts) > 1 {
-		add(w.claim(nil, "The lines have no times, so this report cannot say when or for how long."))
+		add(w.claim(nil, "The log lines have no timestamps, so this report cannot give times or durations."))
 	}
 	for _, m := range w.Cluster.Members {
 		if m.ClockOffset != 0 {
@@ -67,7 +67,7 @@ func (w *reportWriter) writeSummary() {
 	}
 	if w.Anonymous {
 		if i := slices.IndexFunc(w.Cluster.Logs.FileWriters(), func(id fact.ID) bool { return w.Cluster.ByID[id] != nil }); i >= 0 {
-			add(w.claim(nil, "The names are replaced: [%s:108] is line 108 of the log of %[1]s.", w.Files[i]))
+			add(w.claim(nil, "Names have been replaced. For example, [%s:108] means line 108 in the log of %[1]s.", w.Files[i]))
 		}
 	}
 	w.out.Summary[0].Status = recording.NoStatus // The verdict stands alone.
@@ -88,17 +88,17 @@ func (w *reportWriter) summariseLeader() []Claim {
 		if slices.ContainsFunc(w.Cluster.Members, w.Cluster.IsStillCutOff) {
 			return nil // summariseRisks says so.
 		}
-		return []Claim{w.risk(nil, "No member whose log is here knows a leader at the end.")}
+		return []Claim{w.risk(nil, "At the end of these logs, none of the members that wrote them knows of a leader.")}
 	case g != nil && w.Cluster.EndsLeaderless():
-		return []Claim{w.risk(nil, "Nobody leads at the end of these logs.")}
+		return []Claim{w.risk(nil, "The cluster has no leader at the end of these logs.")}
 	case g != nil || len(w.Cluster.Leaderships) > 0 && w.Cluster.Final == nil && len(w.Cluster.Shutdown) == 0:
-		return []Claim{w.claim(nil, "These logs do not show who leads at their end.")}
+		return []Claim{w.claim(nil, "These logs do not show which member is the leader at the end.")}
 	case r == nil:
 		return nil
 	}
 	c := w.claim([]*fact.Fact{r.Began}, "%s is the last leader in these logs.", r.Leader.Name)
 	if w.Cluster.End > 0 {
-		c.Text = fmt.Sprintf("%s became the leader at %s; %s.", r.Leader.Name, w.FormatStart(r), w.describeSilence(r.Leader))
+		c.Text = fmt.Sprintf("%s became the leader at %s. %s.", r.Leader.Name, w.FormatStart(r), w.describeSilence(r.Leader))
 	}
 	isBlocked := w.Cluster.Current(func(f *analysis.Finding) bool {
 		return f.Rank == cause.Blocking || f.Rank == cause.Fatal && len(f.Members) == 0
@@ -111,9 +111,9 @@ func (w *reportWriter) summariseLeader() []Claim {
 
 // describeSilence says up to when the logs show no election. A leader that freezes writes nothing, so the end of its own log matters.
 func (w *reportWriter) describeSilence(leader *analysis.Member) string {
-	text := "the logs show no later election until " + w.FormatTime(w.Cluster.End, true) + ", where the lines of " + w.ProgramName() + " end"
+	text := "No later election appears in " + w.ProgramName() + "'s logs, which end at " + w.FormatTime(w.Cluster.End, true)
 	if n := len(leader.Processes); n > 0 && leader.Processes[n-1].To < w.Cluster.End-w.Cluster.ElectionTimeout {
-		text += "; the lines of " + leader.Name + " end earlier, at " + w.FormatTime(leader.Processes[n-1].To, true)
+		text += ". The log of " + leader.Name + " ends earlier, at " + w.FormatTime(leader.Processes[n-1].To, true)
 	}
 	return text
 }
@@ -136,7 +136,7 @@ func (w *reportWriter) summariseChanges() (claims []Claim) {
 		}
 	}
 	if len(restarted) > 0 {
-		claims = append(claims, w.claim(signals, "%s shut down and started again.", say.List(restarted)))
+		claims = append(claims, w.claim(signals, "%s shut down and restarted.", say.List(restarted)))
 	}
 	return append(claims, w.summariseMembership()...)
 }
@@ -190,9 +190,9 @@ func (w *reportWriter) summariseShutdown() []Claim {
 	case len(stopped) == 0:
 		return nil
 	case slices.ContainsFunc(proofs, func(f *fact.Fact) bool { return f.Kind != fact.Signal }):
-		return []Claim{w.claim(proofs, "At the end, %s shut down%s.", wording.NamesOf(stopped), w.Span(proofs))}
+		return []Claim{w.claim(proofs, "At the end of the logs, %s shut down%s.", wording.NamesOf(stopped), w.Span(proofs))}
 	}
-	return []Claim{w.claim(proofs, "At the end, %s %s told to stop%s.", wording.NamesOf(stopped), english.Choose(len(stopped), "was", "were"), w.Span(proofs))}
+	return []Claim{w.claim(proofs, "At the end of the logs, %s received a stop signal%s.", wording.NamesOf(stopped), w.Span(proofs))}
 }
 
 // summariseRisks says what is still wrong with the members when the logs end.
@@ -200,16 +200,16 @@ func (w *reportWriter) summariseRisks() (claims []Claim) {
 	if missing := w.Cluster.MissingMembers(); len(missing) > 0 && w.Cluster.WorkingLeadership() != nil {
 		text := fmt.Sprintf("%s %s still missing", wording.NamesOf(missing), english.Choose(len(missing), "is", "are"))
 		if w.Cluster.SpareVotersAt(w.Cluster.End) == 0 && slices.Contains(w.Cluster.MembershipAt(w.Cluster.End).Voters, missing[0].ID) {
-			text += ", so no other voter may fail"
+			text += ", so the cluster cannot afford to lose another voter"
 		}
 		claims = append(claims, w.risk(nil, "%s.", text))
 	}
 	for _, m := range w.Cluster.Members {
 		if slow := w.Cluster.RecentSlowWrite(m); slow != nil {
-			claims = append(claims, w.risk([]*fact.Fact{slow}, "The disk of %s may still be slow.", m.Name))
+			claims = append(claims, w.risk([]*fact.Fact{slow}, "The disk on %s may still be slow.", m.Name))
 		}
 		if w.Cluster.IsStillCutOff(m) {
-			claims = append(claims, w.risk(nil, "%s still hears from no leader.", m.Name))
+			claims = append(claims, w.risk(nil, "%s still has no contact with a leader.", m.Name))
 		}
 	}
 	return claims
@@ -222,10 +222,7 @@ func (w *reportWriter) identifyMembers() {
 		named := slices.ContainsFunc(w.out.Summary, func(c Claim) bool { return mentions(c.Text, m.Name) }) ||
 			slices.ContainsFunc(w.out.Next, func(a Advice) bool { return mentions(a.Text, m.Name) })
 		if m.Numbered && named && !w.Anonymous && len(parts) < wording.ListedNamesMax {
-			text := fmt.Sprintf("%s is the member %x", m.Name, m.ID)
-			if len(parts) > 0 {
-				text = fmt.Sprintf("%s is %x", m.Name, m.ID)
-			}
+			text := fmt.Sprintf("%s is member %x", m.Name, m.ID)
 			if address := w.AddressOf(m); address != "" {
 				text += " at " + address
 			}
@@ -233,7 +230,7 @@ func (w *reportWriter) identifyMembers() {
 		}
 	}
 	if len(parts) > 0 {
-		w.out.Summary = append(w.out.Summary, w.claim(nil, "%s.", say.List(parts)))
+		w.out.Summary = append(w.out.Summary, w.claim(nil, "In this report, %s.", say.List(parts)))
 	}
 }
 
@@ -255,13 +252,13 @@ func (w *reportWriter) explainClockOffset(m *analysis.Member) Claim {
 	}
 	const quarter = 15 * record.Minute // all time zone offsets are multiples of this
 	if off := (m.ClockOffset+quarter/2+100*record.Day)%quarter - quarter/2; m.ClockOffset.Abs() > quarter && off.Abs() < record.Minute {
-		return w.claim(nil, "The log of %s is in another time zone, %s %s the others; this report corrects its times.", m.Name, wording.FormatDuration(m.ClockOffset.Abs()), direction)
+		return w.claim(nil, "The log of %s is in another time zone, %s %s the other logs. This report corrects for the difference.", m.Name, wording.FormatDuration(m.ClockOffset.Abs()), direction)
 	}
-	text := fmt.Sprintf("The clock of %s is %s %s the others", m.Name, wording.FormatDuration(m.ClockOffset.Abs()), direction)
+	text := fmt.Sprintf("The clock of %s is %s %s the other members' clocks", m.Name, wording.FormatDuration(m.ClockOffset.Abs()), direction)
 	if m.ClockError > 0 {
 		text += fmt.Sprintf(" (give or take %s)", wording.FormatDuration(m.ClockError))
 	}
-	return w.claim(nil, "%s; this report corrects its times.", text)
+	return w.claim(nil, "%s. This report corrects for the difference.", text)
 }
 
 // summariseMixing says which files hide who wrote their lines, and what the report leaves out for that reason.
@@ -270,11 +267,11 @@ func (w *reportWriter) summariseMixing() []Claim {
 		return nil
 	}
 	names := analysis.Map(w.Cluster.MixedFiles, func(file int) string { return quote.File(w.Files[file]) })
-	open := "tell whether all is well, or whose data needs repair"
+	open := "tell whether the cluster is healthy, or whose data needs repair"
 	if w.Cluster.HidesStops {
-		open = "tell who stopped, whether that was planned, or whose data needs repair"
+		open = "tell which member stopped, whether the stop was planned, or whose data needs repair"
 	}
-	const text = "%s may mix several members, or come from a host with a copy of another's data folder. " +
-		"Some lines do not say who wrote them, so this report cannot %s."
+	const text = "%s may mix lines from several members, or come from a host that has a copy of another member's data directory. " +
+		"Some lines do not show which member wrote them, so this report cannot %s."
 	return []Claim{w.claim(nil, text, wording.ListFiles(names), open)}
 }

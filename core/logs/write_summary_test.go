@@ -39,8 +39,8 @@ func crashing(count int) []log {
 func TestAFollowerThatCrashesAgainAndAgain(t *testing.T) {
 	t.Parallel()
 	for count, says := range map[int][]string{
-		2:   {"S1 ended with an error that this report cannot explain: `panic: out of space`.", "S1 ended with an error twice in 40 s"},
-		300: {"`panic: out of space`", "S1 ended with an error 300 times in 3 h 19 min"},
+		2:   {"S1 exited with an error that this report cannot explain: `panic: out of space`.", "S1 exited with an error twice in 40 s"},
+		300: {"`panic: out of space`", "S1 exited with an error 300 times in 3 h 19 min"},
 	} {
 		reports, err := read(t, crashing(count)).Explain(logs.Options{})
 		require.NoError(t, err)

@@ -35,7 +35,7 @@ func (w *reportWriter) writeUnexplained() {
 		case reading.SeverityFatal, reading.SeverityError, reading.SeverityWarning, reading.SeverityInfo:
 			amount = english.CountInProse(t.Count, [...]string{"fatal error", "error", "warning", "info line"}[t.Severity]) + ": " + w.quoteTemplate(t)
 		case reading.SeverityUnknown:
-			amount = english.CountInProse(t.Count, "line") + " without a level: " + w.quoteTemplate(t)
+			amount = english.CountInProse(t.Count, "line") + " without a log level: " + w.quoteTemplate(t)
 		}
 		if w.Cluster.Unexplained.Dropped > 0 {
 			amount = "at least " + amount
@@ -94,14 +94,14 @@ func (w *reportWriter) mentionUnexplained(add func(...Claim)) {
 	case unknown > 0:
 		parts = append(parts, english.CountInProse(unknown, "line"))
 	}
-	text := fmt.Sprintf("The logs have %s that this report cannot explain.", say.List(parts))
+	text := fmt.Sprintf("The logs contain %s that this report cannot explain.", say.List(parts))
 	if len(all) > 0 && len(w.Cluster.Findings) == 0 && w.isWorthQuoting(all[0]) {
-		which := "The most frequent one is"
+		which := "The most frequent message is"
 		switch {
 		case known+unknown == 1:
-			which = "It is"
+			which = "The message is"
 		case all[0].Severity == reading.SeverityFatal:
-			which = "The worst one is"
+			which = "The most serious message is"
 		}
 		text += fmt.Sprintf(" %s %s.", which, w.quoteTemplate(all[0]))
 	}

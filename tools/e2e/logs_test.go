@@ -124,6 +124,6 @@ func TestSlowLogsWithoutRaft(t *testing.T) {
 	p := openPage(t)
 	p.paste("10:15:00 nginx: started\n10:15:01 nginx: stopped\n")
 	p.WaitUntil(t, query(testID("error"))+" !== null")
-	require.Contains(t, p.text("error"), "These logs can't be explained: found no etcd log lines about raft")
+	require.Contains(t, p.text("error"), "These logs can't be explained: found no etcd log lines about Raft")
 	p.press("next")
 }

@@ -31,12 +31,12 @@ func TestLogsWithADamagedOne(t *testing.T) {
 	var out, errs strings.Builder
 	require.Equal(t, cli.StatusOK, program.Run(t.Context(), []string{"logs", folder}, &out, &errs), errs.String())
 	require.Contains(t, out.String(), "The leader, etcd-2, stopped suddenly")
-	require.Contains(t, out.String(), "- A part of the logs is missing here, because reading it failed: `"+damaged+": line ")
+	require.Contains(t, out.String(), "- Part of the logs could not be read, and is missing from this report: `"+damaged+": line ")
 	require.Empty(t, errs.String())
 
 	out.Reset()
 	require.Equal(t, cli.StatusOK, program.Run(t.Context(), []string{"logs", "-anonymous", folder}, &out, &errs), errs.String())
-	require.Contains(t, out.String(), "- A part of one log is missing here, because reading it failed.")
+	require.Contains(t, out.String(), "- Part of one log could not be read, and is missing from this report.")
 	require.NotContains(t, out.String(), folder)
 
 	out.Reset()
@@ -65,7 +65,7 @@ func TestLogsInTheFoldersOfKubernetes(t *testing.T) {
 		var out, errs strings.Builder
 		require.Equal(t, cli.StatusOK, program.Run(t.Context(), append([]string{"logs"}, folders...), &out, &errs), "%v: %s", folders, errs.String())
 		require.Contains(t, out.String(), "The leader, etcd-2, stopped suddenly")
-		require.Contains(t, out.String(), "- Read 375 lines in 3 files\n", "%v: each file counts once", folders)
+		require.Contains(t, out.String(), "- This report is based on 375 lines in 3 files\n", "%v: each file counts once", folders)
 	}
 
 	require.NoError(t, os.RemoveAll(filepath.Join(pods, "kube-system_etcd-3_1d86119c")))
@@ -134,20 +134,20 @@ func TestLogs(t *testing.T) {
 		wantOut, wantErr string
 	}{
 		{"files", []string{killed + "/etcd-1.log.gz", killed + "/etcd-2.log.gz"}, cli.StatusOK, "etcd-2, the leader of term 2, stopped suddenly", ""},
-		{"a folder", []string{killed}, cli.StatusOK, "Read 386 lines in 4 files; 11 of them are in no known format", ""},
+		{"a folder", []string{killed}, cli.StatusOK, "This report is based on 386 lines in 4 files; 11 of the lines are not in a known format", ""},
 		{"two clusters", []string{killed, "../../core/logs/testdata/slow-disk"}, cli.StatusOK, "# Cluster 2 of 2", ""},
-		{"the lines of each cluster", []string{killed + "/etcd-1.log.gz", "../../core/logs/testdata/slow-disk/etcd-1.log.gz"}, cli.StatusOK, "Read 113 lines in one file\n", ""},
+		{"the lines of each cluster", []string{killed + "/etcd-1.log.gz", "../../core/logs/testdata/slow-disk/etcd-1.log.gz"}, cli.StatusOK, "This report is based on 113 lines in one file\n", ""},
 		{"without names", []string{"-anonymous", killed}, cli.StatusOK, "The leader, S2", ""},
-		{"how lines are named then", []string{"-anonymous", killed}, cli.StatusOK, "[S1:108] is line 108 of the log of S1.", ""},
+		{"how lines are named then", []string{"-anonymous", killed}, cli.StatusOK, "[S1:108] means line 108 in the log of S1.", ""},
 		{"a script", []string{"-play", killed}, cli.StatusOK, "glassraft 1\nconfig prevote=true", ""},
-		{"the script of a term", []string{"-play", "-term", "2", killed}, cli.StatusOK, "title S2 wins, as etcd-2 won term 2", ""},
-		{"a term that nobody won", []string{"-play", "-term", "7", killed}, cli.StatusFailed, "", "glassraft logs: no won election in term 7 (the logs have terms 2, 3)\n"},
+		{"the script of a term", []string{"-play", "-term", "2", killed}, cli.StatusOK, "title S2 wins, as etcd-2 won the election for term 2", ""},
+		{"a term that nobody won", []string{"-play", "-term", "7", killed}, cli.StatusFailed, "", "glassraft logs: no successful election in term 7 (the logs have terms 2, 3)\n"},
 		{"a term without -play", []string{"-term", "7", killed}, cli.StatusUsage, "", "glassraft logs: -term 7 without -play; -h shows the usage\n"},
 		{"a script as JSON", []string{"-json", "-play", killed}, cli.StatusUsage, "", "-json with -play"},
 		{"another program's log as JSON", []string{"-json", other}, cli.StatusUsage, "", "glassraft logs: "},
 		{"no file", nil, cli.StatusUsage, "", "no file: want the logs of one or more members"},
 		{"a missing file", []string{"none.log"}, cli.StatusUsage, "", "open none.log: no such file or directory"},
-		{"another program's log", []string{other}, cli.StatusUsage, "", "found no etcd log lines about raft (expected lines such as"},
+		{"another program's log", []string{other}, cli.StatusUsage, "", "found no etcd log lines about Raft (expected lines such as"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()

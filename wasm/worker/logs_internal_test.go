@@ -19,7 +19,7 @@ func TestExplainAnswersForThePage(t *testing.T) {
 	require.NoError(t, err)
 	m, err := logview.Decode(answer)
 	require.NoError(t, err)
-	require.Contains(t, m.Text(false, ""), "etcd-1 won term 3")
+	require.Contains(t, m.Text(false, ""), "etcd-1 won the election for term 3")
 
 	_, err = explainLogs([]logs.Source{{Name: "x", Open: func() (io.Reader, error) { return strings.NewReader("x"), nil }}})
 	require.ErrorIs(t, err, logs.ErrNoRaft)

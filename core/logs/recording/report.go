@@ -138,7 +138,7 @@ func (p Passage) String() string {
 		text += " " + p.Link
 	}
 	if p.Lesson != "" {
-		text += " Lesson on Glassraft's page: " + Page + "#" + p.Lesson
+		text += " Lesson in Glassraft's web app: " + Page + "#" + p.Lesson
 	}
 	return text
 }

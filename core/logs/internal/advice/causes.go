@@ -62,36 +62,36 @@ func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 		return []Step{w.compareHashes()}
 	case need == cause.MakeRoom && w.plan.repair != Compact:
 		step := fromTable(cause.CheckAlarm, w.Placeholders(f.Lines))
-		step.Text += " If the current keys fill the database, raise `--quota-backend-bytes` first."
+		step.Text += " If the current keys alone fill the database, raise `--quota-backend-bytes` first."
 		step.general = followAlarmProcedure
 		return []Step{step}
 	case !need.IsAboutOwnData() || isAboutLost:
 		return nil
 	case !w.IsEtcd():
-		return []Step{{general: "Make a backup first. Copy each data folder, and then follow the program's own procedure for replacing a member. " +
-			"Start no member with an emptied or older data folder under its old identity."}}
+		return []Step{{general: "Make a backup first. Copy each data directory, and then follow the program's own procedure for replacing a member. " +
+			"Don't start any member under its old identity with an empty or outdated data directory."}}
 	case w.Cluster.IsMixed():
 		return nil
 	case needsPatch(last, w.Cluster.Logs.ProcessOf(last).Settings.Release):
 		s := w.newServer(name, "", nil, w.Cluster.Logs.ProcessOf(last).Settings)
 		note := ""
 		if isManaged(w.Cluster) || !w.Cluster.ShowsSettings() {
-			note = " If a distribution such as k3s contains this etcd, upgrade that."
+			note = " If a distribution such as k3s bundles this etcd, upgrade the distribution."
 		}
 		return []Step{{
-			Text: fmt.Sprintf("Start %s with the latest patch release of 3.5.%s From 3.5.7 on, etcd cuts off a torn last record by itself. "+
-				"Copy the data folder first: `%s`. Only if it still fails, run this report on the new log, which then says whether to replace it.", name, note, w.copyData(s)),
+			Text: fmt.Sprintf("Start %s with the latest patch version of 3.5.%s Since 3.5.7, etcd automatically truncates a partly written last WAL record. "+
+				"Copy the data directory first: `%s`. If the member still fails to start, create a report from its new log. That report will say whether to replace the member.", name, note, w.copyData(s)),
 			Link: "https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.5.md",
 		}}
 	case need == cause.ReplaceIfAgain:
-		return []Step{{Text: fmt.Sprintf("Start %s once more. One such crash doesn't prove that its data is damaged; `dmesg` may show a fault of the memory or disk. "+
-			"If it fails in the same way, run this report on the log of both starts.", name) + cause.Caution}}
+		return []Step{{Text: fmt.Sprintf("Start %s once more. A single crash of this kind doesn't prove that its data is damaged; `dmesg` may show a memory or disk error. "+
+			"If the member fails in the same way again, create a new report from a log that covers both attempts.", name) + cause.Caution}}
 	case w.Cluster.RemovedAt(w.Cluster.WriterOf(last)) > 0:
-		return []Step{{Text: fmt.Sprintf("Give %s a new, empty data folder. It still starts with the data of a member that has been removed. "+
-			"Keep the old folder, and start it only after `etcdctl member add`.", name)}}
+		return []Step{{Text: fmt.Sprintf("Give %s a new, empty data directory. It is still starting with the data of a member that has been removed. "+
+			"Keep the old directory, and start the member only after `etcdctl member add`.", name)}}
 	}
-	return []Step{{Text: fmt.Sprintf("Check whether %s still fails. These logs don't show that, so change no data folder yet. "+
-		"%s shows who runs. If it is still down, run this report on the whole logs of all members.", name, w.statusOf(w.members()))}}
+	return []Step{{Text: fmt.Sprintf("Check whether %s still fails. These logs don't show whether it does, so don't change any data directory yet. "+
+		"%s shows which members are running. If %[1]s is still down, create a new report from the complete logs of all members.", name, w.statusOf(w.members()))}}
 }
 
 const followAlarmProcedure = "Follow the program's own procedure for this alarm, and back up its data first. Writes fail until the alarm is cleared."
@@ -99,7 +99,7 @@ const followAlarmProcedure = "Follow the program's own procedure for this alarm,
 // compareHashes returns the step for an alarm CORRUPT about which the gate allows no repair.
 func (w *adviser) compareHashes() Step {
 	return Step{
-		Text: "Compare the members' data before you clear the alarm. `etcdctl alarm list` shows whether it is still on." + compareMembers +
+		Text: "Compare the members' data before you clear the alarm. `etcdctl alarm list` shows whether the alarm is still active." + compareMembers +
 			" Run `etcdctl alarm disarm` only if the members agree.",
 		Link:    etcdDocs + "op-guide/data_corruption/",
 		general: followAlarmProcedure,

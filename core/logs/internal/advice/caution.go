@@ -11,7 +11,7 @@ import (
 )
 
 // compareMembers says how to check that the members agree. Hashes at the lowest revision would miss a member that has stopped short.
-const compareMembers = " Once the writes pause, `etcdctl endpoint hashkv -w json --cluster` must show one revision and one hash. " +
+const compareMembers = " Once writes pause, `etcdctl endpoint hashkv -w json --cluster` must show the same revision and hash for every member. " +
 	"Equal hashes don't prove that no write was lost."
 
 // addCaution adds cause.Caution if a member is down or has started empty, unless a step has it already. The question about an empty
@@ -24,20 +24,20 @@ func (w *adviser) addCaution() {
 	start := slices.IndexFunc(w.steps, func(s Step) bool { return strings.Contains(s.Text, cause.Caution) })
 	mayStart := (hasFailed || start >= 0) && w.plan.repair != Replace // That repair begins with its own check.
 	isAlone := len(w.Cluster.Members) == 1 && len(w.Cluster.ProvenVoters()) == 1
-	question := "Check that you meant " + wording.NamesOf(empty) + " to start empty. "
+	question := wording.NamesOf(empty) + " started with no data, so check that this was intended. Having no data is normal only for a new member or a new cluster. "
 	switch n := len(w.steps); {
 	case empty == nil:
 	case !isAlone && (mayStart || slices.ContainsFunc(kept, w.isDown)):
-		question += "An empty start is right only for a new member or cluster. If it was an accident, a member that is down " +
-			"may have the only copy of some writes. Then skip the other steps: stop the clients' writes, " + w.holdStill()
+		question += "If it was an accident, a member that is down " +
+			"may have the only copy of some writes. In that case, skip the other steps, stop client writes, and " + w.holdStill()
 		w.add(Step{Text: question + cause.Caution, general: cause.AsItIs})
 		w.steps = slices.Insert(slices.Clone(w.steps[:n]), max(start, 0), w.steps[n:]...)
 	case n < stepsMax || start < 0:
-		w.add(Step{Text: question + "If not, stop the clients' writes: the data may be on a volume that is missing." + cause.Caution, general: cause.AsItIs})
+		w.add(Step{Text: question + "If it was an accident, stop client writes, because the data may be on a volume that is missing." + cause.Caution, general: cause.AsItIs})
 	}
 	isDown := hasFailed || slices.ContainsFunc(w.Cluster.Members, w.isDown) || slices.ContainsFunc(w.Cluster.Members, w.Cluster.EndsWithError)
 	if isDown && !w.says(cause.Caution) {
-		w.add(Step{Text: "Take care with the data of a member that is down." + cause.Caution, general: cause.AsItIs})
+		w.add(Step{Text: "Protect the data of any member that is down." + cause.Caution, general: cause.AsItIs})
 	}
 }
 
@@ -57,7 +57,7 @@ func (w *adviser) isDown(m *analysis.Member) bool {
 
 // holdStill returns the end of a sentence that says what to do if a member has lost its data while another is down.
 func (w *adviser) holdStill() string {
-	return "start nothing, copy every data folder, and follow " + w.recovery() + "."
+	return "don't start any member; instead, copy every data directory and follow " + w.recovery() + "."
 }
 
 // addLastResort points to the manual if the cluster has no majority. Logs cannot show whether the missing members can return.
@@ -67,7 +67,7 @@ func (w *adviser) addLastResort() {
 	isStuck := w.Cluster.LacksMajority() || w.Cluster.EndsLeaderless() || lacksFollowers
 	isSaid := w.says(manual) && !w.says(w.holdStill()) // That sentence is about another case.
 	if isStuck && !isPlanned && !isSaid {
-		text := "If no majority can run again with its data, copy every data folder. Then follow " + w.recovery() + "."
+		text := "If you cannot get a quorum of members running with their data, copy every data directory. Then follow " + w.recovery() + "."
 		w.add(Step{Text: text, Link: recoveryLink})
 	}
 }

@@ -21,7 +21,7 @@ func (w *adviser) collectAdvice() []Step {
 	case text != "":
 		return []Step{{Text: text + " " + w.collectCommand(), general: text}}
 	case !w.IsEtcd() && len(w.steps) > 0 && len(w.Cluster.MembersWithoutLog()) > 0:
-		return []Step{{general: "Add the logs of the other members from the same minutes."}}
+		return []Step{{general: "Add the logs of the other members for the same time period."}}
 	}
 	return nil
 }
@@ -32,7 +32,7 @@ func (w *adviser) examineAdvice() []Step {
 		return nil
 	}
 	return []Step{{
-		Text: "Examine the running cluster. These logs don't show the reason. The tool etcd-diagnosis checks the members' status, disks and network in one run.",
+		Text: "Examine the running cluster. These logs don't show the root cause. The etcd-diagnosis tool checks the members' status, disks and network in one run.",
 		Link: "https://github.com/ahrtr/etcd-diagnosis",
 	}}
 }
@@ -48,11 +48,11 @@ func (w *adviser) missingLines() string {
 	var text string
 	switch {
 	case w.Cluster.OpenGap() != nil && w.Cluster.OpenGap().IsOneSided():
-		text = fmt.Sprintf("Add %s from the same minutes. That shows whether the cluster still had a leader.", logsOf)
+		text = fmt.Sprintf("Add %s for the same time period. That will show whether the cluster still had a leader.", logsOf)
 	case len(others) > 0 && slices.ContainsFunc(w.Cluster.Failures(), unclear):
-		text = fmt.Sprintf("Add %s from the same minutes. That shows why the cluster had no leader, and for how long.", logsOf)
+		text = fmt.Sprintf("Add %s for the same time period. That will show why the cluster had no leader, and for how long.", logsOf)
 	case slices.ContainsFunc(w.Cluster.Failures(), func(g *analysis.LeaderGap) bool { return g.Cause == analysis.CauseUnknown }):
-		text = "Add more of the lost leader's log. The lines at hand do not say why it was lost."
+		text = "Add more of the former leader's log. The lines provided do not show why it lost its leadership."
 	case w.Cluster.Current(func(f *analysis.Finding) bool {
 		return f.Main && (f.Row != nil && f.Rank == cause.Fatal || f.ID == analysis.IDAddedMember)
 	}) != nil:
@@ -64,7 +64,7 @@ func (w *adviser) missingLines() string {
 	case w.Cluster.ShowsStart() && len(w.Cluster.Findings) > 0:
 		return ""
 	default:
-		text = "Collect the whole log of each member. Begin a few minutes before the trouble."
+		text = "Collect the complete log of each member. Begin a few minutes before the problem started."
 	}
 	return text
 }
@@ -84,7 +84,7 @@ func (w *adviser) collectCommand() string {
 	}
 	switch w.Cluster.Distribution() {
 	case record.RKE2:
-		return "Run " + kubectl + " for each pod of etcd, or read them in `/var/log/pods` on each server."
+		return "Run " + kubectl + " for each etcd pod, or read the logs in `/var/log/pods` on each server."
 	case record.Talos:
 		return "Run `talosctl -n NODE logs etcd` for each node."
 	case record.K0s:
@@ -100,13 +100,13 @@ func (w *adviser) collectCommand() string {
 	case record.SourceDocker:
 		return "Run " + docker + " for each container."
 	}
-	return fmt.Sprintf("Run "+journal+", "+kubectl+" (also with `--previous`) or "+docker+".", "etcd")
+	return fmt.Sprintf("Run "+journal+", "+kubectl+" (with and without `--previous`) or "+docker+".", "etcd")
 }
 
 var separateLogs = Step{
-	Text: "Give each member's log as a file of its own, in place of the mixed one. One file also works if each line " +
-		"begins with its pod or host, as with `kubectl logs --prefix`. Until then, change no member's data folder. " +
-		"If the file is already one host's log, compare the ids that the hosts log when they start. A host with another's id has a copy of " +
-		"that member's data folder: keep that host stopped until it has its own folder back, or has been added as a new member.",
+	Text: "Provide a separate log file for each member, instead of the mixed file. A single file also works if each line " +
+		"begins with the name of its pod or host, as with `kubectl logs --prefix`. Until then, don't change any member's data directory. " +
+		"If the file is already one host's log, compare the member IDs that the hosts log at startup. A host that logs another member's ID has a copy of " +
+		"that member's data directory. Keep that host stopped until it has its own directory back, or has been added as a new member.",
 	general: cause.AsItIs,
 }

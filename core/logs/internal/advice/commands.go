@@ -96,14 +96,14 @@ func (w *adviser) etcdctlForAll(members []*analysis.Member, arguments string) st
 // etcdctlNotes says what else the commands of etcdctl need.
 func (w *adviser) etcdctlNotes() (text string) {
 	if !w.knowsSource() {
-		text += " Run the later commands of `etcdctl` on a member that works."
+		text += " Run the `etcdctl` commands in the following steps on a member that responds."
 	}
 	if w.Cluster.Release().Before(3_04_000) {
 		text += " Set `ETCDCTL_API=3` first."
 	}
 	usesTLS := func(m *analysis.Member) bool { return strings.HasPrefix(m.Settings.ClientURLs, "https") }
 	if slices.ContainsFunc(w.Cluster.Members, usesTLS) || w.Cluster.Distribution() == record.Kubeadm {
-		text += " Put your certificates into `ETCDCTL_CACERT`, `ETCDCTL_CERT` and `ETCDCTL_KEY`."
+		text += " Set `ETCDCTL_CACERT`, `ETCDCTL_CERT` and `ETCDCTL_KEY` to the paths of your certificates and key."
 	}
 	return text
 }

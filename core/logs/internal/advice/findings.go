@@ -28,7 +28,7 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 		}
 		return w.campaignRemedy(details)
 	case analysis.IgnoredCandidate:
-		return []Step{{Text: fmt.Sprintf("Check the connection from the leader to %s. Its requests arrive, but no heartbeats reach it. Its own log may say why.", f.Members[0].Name), Lesson: "lesson.prevote", general: cause.AsItIs}}
+		return []Step{{Text: fmt.Sprintf("Check the connection from the leader to %s. Vote requests from %[1]s arrive, but no heartbeats reach it. Its own log may show why.", f.Members[0].Name), Lesson: "lesson.prevote", general: cause.AsItIs}}
 	case *analysis.LeaderGap:
 		return w.preventionAdvice(details)
 	case *analysis.LeaderlessPeriod:
@@ -40,22 +40,22 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 	}
 	switch f.ID {
 	case analysis.IDFatalError:
-		const rest = " issues for that error. The lines just before it often say more. Copy the data folder before you change anything in it."
+		const rest = " issue tracker for that error. The log lines just before the error often give more detail. Copy the data directory before you change anything in it."
 		return []Step{{Text: "Search etcd's" + rest, general: "Search the program's" + rest}}
 	case analysis.IDMemberFrozen:
 		return []Step{findFreeze(wording.NamesOf(w.Cluster.WritersOf(f.Lines)))}
 	case analysis.IDRestored:
 		command, _ := w.etcdctl(w.members()...)
 		return []Step{{
-			Text: fmt.Sprintf("Check that all members are in this cluster. `%s` lists them. Keep the old data folders until you know that no write is missing."+compareMembers+" "+
+			Text: fmt.Sprintf("Check that all members are in this cluster. `%s` lists them. Keep the old data directories until you know that no write is missing."+compareMembers+" "+
 				"If a member's data differs, or writes keep failing, follow %s.", command+" member list", w.recovery()),
 			Link: recoveryLink,
 		}}
 	case analysis.IDTermsSkipped:
-		all := []Step{{Text: "Find out what kept the members apart before these lines.", general: cause.AsItIs}}
+		all := []Step{{Text: "Find out what separated the members before these logs begin.", general: cause.AsItIs}}
 		if len(w.Cluster.Leaderships) == 0 {
 			all[0] = Step{
-				Text:    "Check that the other members run, and start those that don't. Then " + w.statusOf(w.members()) + " should show a leader." + cause.Caution,
+				Text:    "Check that the other members are running, and start any that aren't. Then " + w.statusOf(w.members()) + " should show a leader." + cause.Caution,
 				general: cause.CheckMembers,
 			}
 		}
@@ -74,12 +74,12 @@ func loopRemedy(loop *analysis.RestartLoop) []Step {
 	case last.Exit != nil:
 		return []Step{
 			findSender("Find out who sent the stop signal."),
-			{Text: "Check the cgroup driver if Kubernetes reports \"SandboxChanged\". The kubelet and the container runtime must use the same one.", general: cause.AsItIs},
+			{Text: "Check the cgroup driver if Kubernetes reports \"SandboxChanged\". The kubelet and the container runtime must use the same driver.", general: cause.AsItIs},
 		}
 	}
-	const memory = "Look for a lack of memory. The kernel's log (`dmesg`) then says \"Out of memory\""
+	const memory = "Check whether the process ran out of memory. If it did, the kernel log (`dmesg`) says \"Out of memory\""
 	return []Step{{
-		Text:    memory + ", and `kubectl describe pod` says \"OOMKilled\". If neither does, check that the log includes etcd's standard error.",
+		Text:    memory + ", and `kubectl describe pod` says \"OOMKilled\". If you find neither message, check that the log includes etcd's standard error.",
 		general: memory + ".",
 	}}
 }
@@ -90,9 +90,9 @@ func (w *adviser) additionRemedy(f *analysis.Finding, a *analysis.Addition) []St
 	}
 	all := []Step{w.startAdded(f.Members[0])}
 	if a.Voters > 2 {
-		all = append(all, Step{Text: "Bring back any other voter that is down. The cluster then has a majority without the new one." + cause.Caution, general: cause.AsItIs})
+		all = append(all, Step{Text: "Bring back any other voter that is down. The cluster then has a quorum without the new member." + cause.Caution, general: cause.AsItIs})
 	} else if w.plan.repair != Force {
-		all[0].Text += " If nothing can run there, copy the data folder, and follow " + w.recovery() + "."
+		all[0].Text += " If you cannot run a member at that address, copy the data directory, and follow " + w.recovery() + "."
 	}
 	return all
 }
@@ -102,12 +102,12 @@ func (w *adviser) rollbackRemedy(f *analysis.Finding, r *analysis.Rollback) []St
 	switch {
 	case r.Outcome == analysis.WritesGone:
 		return []Step{{
-			Text: "If the older data was not put there on purpose, stop the clients' writes and copy every data folder. " +
-				"Then check `--data-dir` and its volume: the newer data may only be in another place.",
+			Text: "If the rollback was not intended, stop client writes and copy every data directory. " +
+				"Then check `--data-dir` and its volume: the newer data may just be somewhere else.",
 			Link: etcdDocs + "op-guide/configuration/#member",
 		}}
 	case !f.Over && slices.ContainsFunc(f.Lines, (*fact.Fact).IsRestoredStart):
-		return []Step{{Text: "Don't restore the other members while they have a leader. That would lose every write since the snapshot."}}
+		return []Step{{Text: "Don't restore the other members while they have a leader. Restoring them from a snapshot would lose every write made since that snapshot was taken."}}
 	case w.plan.repair != 0 || w.Cluster.IsStopExplained(f.Members[0]):
 		return nil
 	}
@@ -117,18 +117,18 @@ func (w *adviser) rollbackRemedy(f *analysis.Finding, r *analysis.Rollback) []St
 // forcedRemedy returns the steps for a forced cluster whose dropped members are not known to have gone on.
 func (w *adviser) forcedRemedy(forced *analysis.ForcedCluster) []Step {
 	all := []Step{{
-		Text: "Keep the dropped members stopped, and do not empty their data folders. Check that no recent write is missing on " +
-			w.Cluster.ByID[forced.Start.Member].Name + ". If one is, follow " + w.recovery() + ".",
+		Text: "Keep the dropped members stopped, and do not empty their data directories. Check that no recent write is missing on " +
+			w.Cluster.ByID[forced.Start.Member].Name + ". If a write is missing, follow " + w.recovery() + ".",
 		Link: recoveryLink,
 	}}
 	if m := forced.KeepsFlag; m != nil {
 		all = append(all, Step{
-			Text: fmt.Sprintf("Take `--force-new-cluster` out of the settings of %s. With it, every start drops all other members.", m.Name),
+			Text: fmt.Sprintf("Remove `--force-new-cluster` from the configuration of %s. While the flag is set, every restart drops all other members.", m.Name),
 			Link: etcdDocs + "op-guide/configuration/#unsafe-features",
 		})
 	}
 	if w.Cluster.MembershipAt(w.Cluster.End).IsForced() {
-		all = append(all, Step{Text: "Add new members one at a time, as learners. Give each a new data folder.", Link: addLearner.Link, Lesson: addLearner.Lesson})
+		all = append(all, Step{Text: "Add new members one at a time, as learners. Give each member a new data directory.", Link: addLearner.Link, Lesson: addLearner.Lesson})
 	}
 	return all
 }
@@ -136,9 +136,9 @@ func (w *adviser) forcedRemedy(forced *analysis.ForcedCluster) []Step {
 // silenceRemedies say what to do about peers that did not vote. {peer} stands for them, and {member} for the candidate.
 var silenceRemedies = map[analysis.SilenceReason]Step{
 	analysis.SilenceRefused: {
-		Text:    "Start {peer}. Nothing listens at the peer address that {member} uses, so if etcd runs there, compare that address with its `--listen-peer-urls`." + cause.Caution,
+		Text:    "Start {peer}. Nothing is listening at the peer address that {member} connects to. If etcd is already running there, compare that address with its `--listen-peer-urls`." + cause.Caution,
 		Link:    etcdDocs + "op-guide/clustering/",
-		general: "Start {peer}. Nothing listens at the peer address that {member} uses." + cause.Caution,
+		general: "Start {peer}. Nothing is listening at the peer address that {member} connects to." + cause.Caution,
 	},
 	analysis.SilenceTimedOut: {
 		Text:    "Check the network from {member} to {peer}. A host may be down, or a firewall may block the peer port, which is 2380 by default.",
@@ -146,16 +146,16 @@ var silenceRemedies = map[analysis.SilenceReason]Step{
 		general: "Check the network from {member} to {peer}. A host may be down, or a firewall may block the peer port.",
 	},
 	analysis.SilenceIgnored: {
-		Text:    "Check the connection from the leader to {member}. Its requests reach {peer}, but no heartbeats reach it.",
+		Text:    "Check the connection from the leader to {member}. Vote requests from {member} reach {peer}, but no heartbeats reach {member}.",
 		Lesson:  "lesson.prevote",
 		general: cause.AsItIs,
 	},
 	analysis.SilenceRejected: {
-		Text:    "Look at the log of {peer}. A member rejects a candidate such as {member} if it has a leader or newer entries, or has voted for another.",
+		Text:    "Look at the log of {peer}. A member rejects a candidate such as {member} if that member already has a leader, has newer Raft entries, or has voted for another candidate.",
 		general: cause.AsItIs,
 	},
 	analysis.SilenceUnknown: {
-		Text:    "Check that etcd runs on {peer}. If it does, test the peer port from the host of {member}." + cause.Caution,
+		Text:    "Check that etcd is running on {peer}. If it is, test the peer port from the host of {member}." + cause.Caution,
 		general: cause.CheckMembers,
 	},
 }
@@ -163,7 +163,7 @@ var silenceRemedies = map[analysis.SilenceReason]Step{
 func (w *adviser) campaignRemedy(c *analysis.Campaign) (all []Step) {
 	peers, reasons := c.PeersBy()
 	if len(reasons) == 0 {
-		return []Step{{Text: "Check that the other members run and can be reached. More than half of the voters must." + cause.Caution, general: cause.CheckMembers}}
+		return []Step{{Text: "Check that the other members are running and reachable. A quorum needs more than half of the voters." + cause.Caution, general: cause.CheckMembers}}
 	}
 	if c.Ended {
 		return nil

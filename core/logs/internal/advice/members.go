@@ -13,7 +13,7 @@ import (
 
 // findSender returns the advice to trace a stop signal, with the given first sentence.
 func findSender(instruction string) Step {
-	return Step{Text: instruction + " Under Kubernetes, `kubectl describe pod` shows a liveness probe that fails; under systemd, `journalctl -u etcd` shows a timeout or a stop.", general: instruction}
+	return Step{Text: instruction + " Under Kubernetes, `kubectl describe pod` shows whether a liveness probe failed. Under systemd, `journalctl -u etcd` shows a timeout or a stop request.", general: instruction}
 }
 
 // stopAdvice says where to look for the reason why processes ended, if the logs lack it.
@@ -39,7 +39,7 @@ func (w *adviser) stopAdvice() []Step {
 	if len(stopped) == 0 {
 		return all
 	}
-	return append(all, Step{Text: fmt.Sprintf("Find out why %s stopped. See `journalctl -u etcd`, the kernel's log (`dmesg`, \"Out of memory\") or, under Kubernetes, `kubectl describe pod` (\"Last State\").", wording.NamesOf(stopped)), general: fmt.Sprintf("Find out why %s stopped. See the last lines of its log, and the kernel's log (`dmesg`, \"Out of memory\").", wording.NamesOf(stopped))})
+	return append(all, Step{Text: fmt.Sprintf("Find out why %s stopped. See `journalctl -u etcd`, the kernel log (`dmesg`, \"Out of memory\") or, under Kubernetes, `kubectl describe pod` (\"Last State\").", wording.NamesOf(stopped)), general: fmt.Sprintf("Find out why %s stopped. See the last lines of its log, and the kernel log (`dmesg`, \"Out of memory\").", wording.NamesOf(stopped))})
 }
 
 // startAdded returns the step for a member that was added and has never answered.
@@ -48,7 +48,7 @@ func (w *adviser) startAdded(m *analysis.Member) Step {
 	if address := w.AddressOf(m); address != "" {
 		at = address
 	}
-	start, doubt := fmt.Sprintf("Start %s at %s. ", m.Name, at), "If it runs already, that address is wrong or blocked."+cause.Caution
+	start, doubt := fmt.Sprintf("Start %s at %s. ", m.Name, at), "If it is already running, that address is wrong or blocked."+cause.Caution
 	flags := fmt.Sprintf("It needs `--initial-cluster-state=existing`, `--initial-advertise-peer-urls %s`, and all members in `--initial-cluster`. ", w.memberServer(m).peerURLs)
 	return Step{Text: start + flags + doubt, Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", Lesson: "lesson.add-a-node", general: start + doubt}
 }
@@ -82,7 +82,7 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	voters, spare := len(w.Cluster.MembershipAt(w.Cluster.End).Voters), w.Cluster.SpareVotersAt(w.Cluster.End)
 	text := fmt.Sprintf("Bring back %s.", wording.NamesOf(missing))
-	caution := " But first find out whether another member has come back empty or with older data. If so, " + w.holdStill() + cause.Caution
+	caution := " But first find out whether another member has come back without its data or with older data. If so, " + w.holdStill() + cause.Caution
 	switch {
 	case w.mayLackRestore(missing):
 		return w.checkRestore(missing)
@@ -90,13 +90,13 @@ func (w *adviser) bringBack(missing []*analysis.Member) Step {
 		return Step{Text: fmt.Sprintf("Start %s again. It is the only voter.", wording.NamesOf(missing)) + cause.Caution, general: cause.AsItIs}
 	case voters == 0 || spare >= 0:
 		text += caution
-		more := " If a start fails, run this report on that member's log. If its disk is gone, etcd's guide says how to replace it."
+		more := " If a member fails to start, create a new report from its log. If its disk is gone, etcd's guide explains how to replace the member."
 		return Step{Text: text + more, Link: etcdDocs + "op-guide/runtime-configuration/#replace-a-failed-machine", Lesson: "lesson.add-a-node", general: text}
 	case -spare < len(missing):
-		text += " " + say.Capitalise(english.CountInProse(-spare, "member")) + english.Choose(-spare, " is", " are") + " enough for a majority."
+		text += " " + say.Capitalise(english.CountInProse(-spare, "member")) + english.Choose(-spare, " is", " are") + " enough to restore quorum."
 	default:
-		text += " The cluster has no majority until then."
+		text += " Until you do, the cluster has no quorum."
 	}
 	text += caution
-	return Step{Text: text + " If a start fails, run this report on that member's log.", Link: recoveryLink, general: text}
+	return Step{Text: text + " If a member fails to start, create a new report from its log.", Link: recoveryLink, general: text}
 }

@@ -33,7 +33,7 @@ func (w *adviser) generalAdvice() (all []Step) {
 	if len(w.Cluster.Findings) > 0 {
 		top := w.Cluster.Findings[0]
 		if remedy := w.remedy(top); len(remedy) > 0 && !slices.ContainsFunc(remedy, func(a Step) bool { return a.general != "" }) {
-			all = append(all, Step{general: "Look this up in the program's own documentation. Back up its data before you repair or delete anything."})
+			all = append(all, Step{general: "Look up this problem in the program's own documentation. Back up its data before you repair or delete anything."})
 		}
 		if top.Rank == cause.Fatal && !top.Over {
 			return all

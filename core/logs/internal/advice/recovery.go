@@ -17,10 +17,10 @@ const manual = "\"Recovering a cluster\" in Glassraft's manual (`docs/recovery.m
 // recovery names the procedure for a cluster that no safe repair can help.
 func (w *adviser) recovery() string {
 	if !w.IsEtcd() {
-		return "the program's own procedure for recovery"
+		return "the program's own recovery procedure"
 	}
 	if d, is := distributions[w.Cluster.Distribution()]; is {
-		return manual + " to choose the data, and then " + d.recovery.Text
+		return manual + " to choose which data to keep, and then follow " + d.recovery.Text
 	}
 	return manual
 }
@@ -28,10 +28,10 @@ func (w *adviser) recovery() string {
 // recoverySteps returns the only steps for a cluster in which any data folder may have the only copy of a write. They choose none.
 func (w *adviser) recoverySteps() []Step {
 	servers, states := w.surveyData()
-	copying := Step{Text: "Copy every data folder. Stop all members first, but not with `kill -9`. Check that each volume is mounted."}
+	copying := Step{Text: "Copy every data directory. Stop all members first, gracefully rather than with `kill -9`. Check that each volume is mounted."}
 	choice := Step{
-		Text: "Decide which data to keep. Logs cannot tell which is the newest, and the highest revision may not be. " +
-			"It may be in any copy as a whole, in its database file `snap/db` or its write-ahead log alone, or in a backup. " +
+		Text: "Decide which data to keep. Logs cannot show which data is the newest, and it may not be the data with the highest revision. " +
+			"The newest data may be in any copy of a data directory, or in a backup. Within a copy, it may be only in the database file (`snap/db`) or only in the WAL. " +
 			"Follow " + w.recovery() + "." + w.distributionNote(),
 		Link: recoveryLink,
 	}
@@ -45,8 +45,8 @@ func (w *adviser) recoverySteps() []Step {
 	if w.Cluster.ProvenVoters() == nil {
 		copying.Text += " Do the same for any member that these logs don't name."
 	}
-	const stop = "Stop the clients' writes, and start nothing. Keep the service manager from starting a member, too: " +
-		"a leader that lacks a write can overwrite the only copy of it."
+	const stop = "Stop client writes, and don't start any member. Make sure that your service manager doesn't start a member either: " +
+		"a leader that lacks a write can overwrite the only copy of that write."
 	return []Step{{Text: stop + states}, copying, choice}
 }
 
@@ -89,7 +89,7 @@ func (w *adviser) surveyData() (servers []server, text string) {
 
 // What can have happened to a server's data. Each sentence fits one server or several.
 const (
-	stateRolledBack = "The data of %s was emptied or replaced, and the old data may only be in another place than `--data-dir`."
+	stateRolledBack = "The data of %s was emptied or replaced, but the old data may just be somewhere other than where `--data-dir` points."
 	stateRival      = "The data of %s comes from a restore or a new cluster, and may have writes that no other member has."
 )
 
@@ -103,9 +103,9 @@ func stateAfter(line *fact.Fact) string {
 	case line.Cause().ProvesPeer, line.Cause().MayNeed == cause.ReplaceIfKnown:
 		return stateRolledBack
 	case line.Cause().MayNeed == cause.ReplaceLog:
-		return "The write-ahead log of %s is damaged or incomplete, but the database file may be intact."
+		return "The WAL of %s is damaged or incomplete, but the database file may be intact."
 	}
-	return "The database file of %s is damaged, missing or outdated, but that file or the write-ahead log may still have every write."
+	return "The database file of %s is damaged, missing or outdated, but that file or the WAL may still contain every write."
 }
 
 // stateOf returns the state of a member that can use its data.
@@ -120,11 +120,11 @@ func stateOf(an *analysis.Cluster, m *analysis.Member) string {
 	switch {
 	case !m.HasLog: // The cases below need its own lines.
 	case an.WasRemoved(m):
-		return "The cluster has dropped %s, whose data may have writes that it lacks."
+		return "The cluster has dropped %s, whose data may contain writes that the cluster lacks."
 	case slices.ContainsFunc(m.Facts, isFresh) && !slices.Contains(an.Causes, analysis.IDRestored):
 		return stateRival
 	case hasMissedWrites && !hasForcedOutMajority(an) && !slices.Contains(an.Causes, analysis.IDRolledBack):
-		return "The others went on without %s, so the last writes may exist only on them."
+		return "The other members continued without %s, so the most recent writes may exist only on those other members."
 	}
 	return "These logs cannot show whether the data of %s is intact."
 }
@@ -143,16 +143,16 @@ func splitOf(an *analysis.Cluster) analysis.Split {
 // they have every committed write, so whoever they elect has it, too.
 func (w *adviser) leaderSteps() []Step {
 	intact := membersBesides(w.Cluster, w.plan.lost)
-	text := "See that the other members run."
+	text := "Make sure that the other members are running."
 	if down := analysis.Filter(w.intact(), w.isDown); len(down) > 0 && !isLost(nil, w.plan.lost) { // A server without an id may be one of them.
 		text = fmt.Sprintf("Start %s.", wording.NamesOf(down))
 	}
 	return []Step{{
-		Text: fmt.Sprintf("Stop %s, and leave the data as it is. A member that has lost data must not vote, "+
+		Text: fmt.Sprintf("Stop %s, and leave the data untouched. A member that has lost data must not vote, "+
 			"because it could elect a leader that lacks acknowledged writes.", labelsOf(w.lostServers())),
 	}, {
-		Text: text + cause.Caution + " If " + w.statusOf(intact) + " then shows a leader, run this report on the latest logs of all members. " +
-			"If too few of them can run with intact data, copy every data folder, and follow " + w.recovery() + ".",
+		Text: text + cause.Caution + " If " + w.statusOf(intact) + " then shows a leader, create a new report from the latest logs of all members. " +
+			"If too few members can run with intact data, copy every data directory, and follow " + w.recovery() + ".",
 		Link: recoveryLink,
 	}}
 }
@@ -167,10 +167,10 @@ func (w *adviser) mayLackRestore(members []*analysis.Member) bool {
 // checkRestore returns the step for members that a restore may not have reached. The logs don't show whether they still have a leader.
 func (w *adviser) checkRestore(members []*analysis.Member) Step {
 	return Step{
-		Text: "Before you go on with the restore, look for a leader among " + wording.NamesOf(members) + ". " +
-			"`etcdctl endpoint status -w table`, run on each member, changes nothing, and shows who leads. " +
-			"If a member that you would restore has a leader, stop here: a restore would lose every write since the snapshot. " +
-			"Otherwise start none with its data from before, copy every data folder, and follow " + w.recovery() + ".",
+		Text: "Before you continue the restore, look for a leader among " + wording.NamesOf(members) + ". " +
+			"Run `etcdctl endpoint status -w table` on each member. It is read-only, and shows which member is the leader. " +
+			"If a member that you would restore has a leader, stop here: restoring it from a snapshot would lose every write made since that snapshot was taken. " +
+			"Otherwise, don't start any member with its data from before the restore; instead, copy every data directory, and follow " + w.recovery() + ".",
 		Link: recoveryLink,
 	}
 }

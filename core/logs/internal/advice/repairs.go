@@ -24,24 +24,24 @@ func (w *adviser) repairSteps() (check, repair []Step) {
 		case i == 0:
 			s = s.withClause("only if " + conditionTexts[w.plan.only])
 		default:
-			s = s.withClause("if you have done that")
+			s = s.withClause("if you carried out the previous step")
 		}
 		s.Destroys, s.Only = w.plan.repair, w.plan.only
 		steps[i] = s
 	}
 	if w.plan.repair == Replace {
-		first.Text += " If there are no other members, or no majority of them agrees and has a leader, repair nothing: any data folder, even its " +
-			"`member/snap/db` alone, may have the newest data. Stop the writes, copy every data folder, and follow " + w.recovery() + "."
+		first.Text += " If there are no other members, or you cannot find a majority of them with a leader and the same data, don't repair anything: any data directory, or even just its " +
+			"`member/snap/db` file, may hold the newest data. In that case, stop client writes, copy every data directory, and follow " + w.recovery() + "."
 		backup.Text += cause.Caution
 	}
 	return []Step{first}, append([]Step{backup}, steps...)
 }
 
 var conditionTexts = [...]string{
-	IfOthersLead:  "the others have a leader",
-	IfWantedBack:  "it should be a member again",
-	IfHashDiffers: "its hash differs from that of a majority",
-	IfNeverRuns:   "nothing can run at the address that was added",
+	IfOthersLead:  "the other members have a leader",
+	IfWantedBack:  "you want it back in the cluster",
+	IfHashDiffers: "its hash differs from the majority's",
+	IfNeverRuns:   "you cannot run a member at the address that was added",
 }
 
 // procedure returns the steps of the plan's repair, with the tools of the distribution if it has any for that.
@@ -106,14 +106,14 @@ func (w *adviser) check() Step {
 	var text string
 	switch {
 	case w.plan.repair == Compact:
-		text = fmt.Sprintf("Check the members. `%s` changes nothing, and shows the revision and the size of each database.", status)
+		text = fmt.Sprintf("Check the members. `%s` is read-only, and shows each member's revision and database size.", status)
 	case w.plan.repair == Force:
-		text = fmt.Sprintf("Check that %s has no leader. %s changes nothing. The added member has never run, so it has no newer data.", w.source().Name, w.statusOf(w.intact()))
+		text = fmt.Sprintf("Check that %s has no leader. %s is read-only, and shows whether it has one. The added member has never run, so it has no newer data.", w.source().Name, w.statusOf(w.intact()))
 	case w.plan.only == IfHashDiffers:
-		text = fmt.Sprintf("Find the member whose data differs. `%s` shows the revisions. Compare the hashes at the lowest one, with `%s`.", status, hashes)
+		text = fmt.Sprintf("Find the member whose data differs. `%s` shows the revisions. To compare the hashes, run `%s`, with the lowest of those revisions in place of REVISION.", status, hashes)
 	default:
-		text = fmt.Sprintf("Check that the other members have a leader and agree. `%s` shows the leader and the revisions, `%s alarm list` must answer, "+
-			"and `%s` must show one hash at the lowest revision. Once the writes pause, the revisions must be equal. None of these changes anything.", status, w.ask(), hashes)
+		text = fmt.Sprintf("Check that the other members have a leader and the same data. Run `%s` to see the leader and each member's revision. Check that `%s alarm list` responds. "+
+			"Then run `%s`, with the lowest of those revisions in place of REVISION. Every member must report the same hash. Once writes pause, the revisions must be equal. All of these commands are read-only.", status, w.ask(), hashes)
 	}
 	text += w.etcdctlNotes()
 	if w.plan.repair != Compact {
@@ -126,7 +126,7 @@ func (w *adviser) check() Step {
 func (w *adviser) distributionNote() string {
 	switch {
 	case w.Cluster.Distribution() == record.Kubeadm:
-		return " To stop or start a member under kubeadm, move `etcd.yaml` out of `/etc/kubernetes/manifests` or back."
+		return " To stop or start a member under kubeadm, move `etcd.yaml` out of `/etc/kubernetes/manifests` or back into it."
 	case !w.Cluster.ShowsSettings() && !isManaged(w.Cluster):
 		return " If k3s, RKE2, k0s, Talos or OpenShift manages this etcd, follow its own procedure instead of these steps."
 	}
@@ -135,12 +135,12 @@ func (w *adviser) distributionNote() string {
 
 func (w *adviser) backUp() Step {
 	save := " snapshot save snapshot-" + w.stamp() + ".db"
-	text := fmt.Sprintf("Run `%s` on a member that works.", w.ask()+save)
+	text := fmt.Sprintf("Run `%s` on a member that responds.", w.ask()+save)
 	switch {
 	case w.plan.repair == Force: // Without a majority, a member writes nothing, and may never send a snapshot.
 		text = fmt.Sprintf("On %s, run `%s`.", w.source().Name, w.copyData(w.memberServer(w.source())))
 	case w.plan.only == IfHashDiffers:
-		text = fmt.Sprintf("Run `etcdctl --endpoints CLIENT_URL%s` with a member of the majority.", save)
+		text = fmt.Sprintf("Run `etcdctl --endpoints CLIENT_URL%s` against a member that has the majority's hash.", save)
 	case w.knowsSource():
 		text = fmt.Sprintf("`%s` saves a snapshot of %s.", w.ask()+save, w.source().Name)
 	}
@@ -155,7 +155,7 @@ func (w *adviser) replace(only Condition) (all []Step) {
 	}
 	text := fmt.Sprintf("Replace %s.", labelsOf(servers))
 	for _, s := range servers {
-		text += " Stop " + s.label + ", and on its host set its data aside with `" + w.setAside(s) + "`."
+		text += " Stop " + s.label + ", and move its data aside by running this on its host: `" + w.setAside(s) + "`."
 		if only != IfWantedBack {
 			text += fmt.Sprintf(" Remove it from the cluster with `%s member remove %s`.", ask, s.id)
 		}
@@ -164,10 +164,10 @@ func (w *adviser) replace(only Condition) (all []Step) {
 		text += " `" + ask + " member list` shows the ID."
 	}
 	if only == IfWantedBack {
-		text += " If the removal came from `--force-new-cluster`, writes may be lost: they are then only in the data that you set aside."
+		text += " If the removal came from `--force-new-cluster`, the cluster may have lost writes, which then exist only in the data that you moved aside."
 	}
 	if slices.ContainsFunc(w.plan.lost, w.hadOwnCluster) {
-		text += " Any writes that it accepted by itself are then only in the data that you set aside."
+		text += " Any writes that it accepted as a separate cluster will then exist only in the data that you moved aside."
 	}
 	all = []Step{{Text: text, Link: etcdDocs + "op-guide/runtime-configuration/#replace-a-failed-machine"}}
 	for _, s := range servers {
@@ -176,9 +176,9 @@ func (w *adviser) replace(only Condition) (all []Step) {
 			role = " --learner"
 		}
 		all = append(all, Step{
-			Text: fmt.Sprintf("Then add %s again. Run `%s member add %s --peer-urls %s`, and start %[1]s with the settings that this prints, "+
-				"among them `--initial-cluster-state=existing`. It prints them as variables, and etcd refuses to start if a flag names the same setting, "+
-				"so change the flags or drop them. etcd may refuse to add %[1]s for some seconds.", s.label, ask, s.name, s.peerURLs+role),
+			Text: fmt.Sprintf("Then add %s again. Run `%s member add %s --peer-urls %s`, and start %[1]s with the settings that this command prints, "+
+				"including `--initial-cluster-state=existing`. The command prints the settings as environment variables, but etcd refuses to start if a setting is given as both a variable and a flag. "+
+				"Either copy the printed values into your flags, or set the variables and remove the matching flags. If etcd refuses to add %[1]s at first, try again after a few seconds.", s.label, ask, s.name, s.peerURLs+role),
 			Link:   etcdDocs + "op-guide/runtime-configuration/#add-a-new-member",
 			Lesson: "lesson.add-a-node",
 		})
@@ -187,7 +187,7 @@ func (w *adviser) replace(only Condition) (all []Step) {
 	case IfHashDiffers:
 		last.Text += " Then clear the alarm with `" + ask + " alarm disarm`."
 	case IfWantedBack:
-		last.Text += " If `" + ask + " member list` shows it as unstarted, it has been added already, so skip `member add`."
+		last.Text += " If `" + ask + " member list` shows it as unstarted, it has already been added, so skip `member add`."
 	}
 	return all
 }
@@ -200,17 +200,17 @@ func (w *adviser) hadOwnCluster(c analysis.Casualty) bool {
 
 func (w *adviser) force() []Step {
 	return []Step{{
-		Text: fmt.Sprintf("Force a new cluster. Stop %s, but not with `kill -9`, after which forcing can lose the last write. "+
-			"Start it once with `--force-new-cluster`, which drops the other member, and then take the flag out.", w.source().Name),
+		Text: fmt.Sprintf("Force a new cluster. Stop %s gracefully: after `kill -9`, forcing a new cluster can lose the last write. "+
+			"Start it once with `--force-new-cluster`, which drops the other member, and then remove the flag.", w.source().Name),
 		Link: etcdDocs + "op-guide/configuration/#unsafe-features",
 	}}
 }
 
 func (w *adviser) compact() []Step {
 	return []Step{{
-		Text: fmt.Sprintf("Compact, defragment, and clear the alarm. This drops the old versions of all keys. Run `%s compact REVISION --physical` with the "+
-			"revision from the check, then `%s`, then `%[1]s alarm disarm`. If the alarm comes back soon, the current keys fill the database, "+
-			"and compacting again won't help: raise `--quota-backend-bytes` on all members, and then clear the alarm.",
+		Text: fmt.Sprintf("Compact, defragment, and clear the alarm. This discards the old revisions of all keys. Run `%s compact REVISION --physical`, with the "+
+			"revision from the check in place of REVISION. Then run `%s`, followed by `%[1]s alarm disarm`. If the alarm comes back soon, the current keys alone fill the database, "+
+			"and compacting again won't help. In that case, raise `--quota-backend-bytes` on all members, and then clear the alarm.",
 			w.ask(), w.etcdctlForAll(w.intact(), "defrag --command-timeout 5m")),
 		Link: etcdDocs + "op-guide/maintenance/#space-quota",
 	}}

@@ -24,10 +24,10 @@ var Programs = [...]Program{
 	record.PD:           {"PD", "", "", 3 * record.Second, "`pd-ctl member` and `pd-ctl health` list the members, as long as PD has a leader."},
 	record.Swarm:        {"Docker swarm", "", "", 3 * record.Second, "`docker node ls` on a manager lists the members, as long as the swarm has a leader. Managers talk to each other on port 2377 by default."},
 	record.Fabric:       {"Hyperledger Fabric", "node", "channels", 5 * record.Second, "The members are the consenters in the channel's configuration, which also has their addresses and certificates."},
-	record.Dgraph:       {"Dgraph", "node", "raft groups", 2 * record.Second, "The page /state of a Zero lists the members with their addresses."},
-	record.OldDgraph:    {"Dgraph", "node", "raft groups", record.Second / 5, ""},
+	record.Dgraph:       {"Dgraph", "node", "Raft groups", 2 * record.Second, "The /state endpoint of a Zero lists the members with their addresses."},
+	record.OldDgraph:    {"Dgraph", "node", "Raft groups", record.Second / 5, ""},
 	record.Cockroach:    {"CockroachDB", "replica", "ranges", 2 * record.Second, "`cockroach node status` lists the nodes, and the DB Console has a report on problem ranges."},
-	record.OtherProgram: {"a program that uses etcd's raft library", "node", "raft groups", record.Second, ""},
+	record.OtherProgram: {"a program that uses etcd's Raft library", "node", "Raft groups", record.Second, ""},
 }
 
 // adoptProgram names the members as their program does, and assumes its election timeout.

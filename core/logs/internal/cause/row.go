@@ -118,13 +118,13 @@ type Step struct {
 
 // Caution is part of each step that leads to starting a member. No log can prove that a start is safe: a leader that lacks a write
 // overwrites it on the member that comes back, and a member without its volume starts empty.
-const Caution = " Before you start any member, check that its volume is mounted, and copy its data folder, which may have the only copy of a write. " +
-	"Start none with an emptied or older folder under its old id. Afterwards, compare the members' data."
+const Caution = " Before you start any member, check that its volume is mounted, and copy its data directory, which may hold the only copy of a write. " +
+	"Don't start any member under its old member ID with an emptied or outdated data directory. Afterwards, compare the members' data."
 
 // Special values of Step.General.
 const (
-	AsItIs       = "="                                                               // the step's own text fits any program
-	CheckMembers = "Check that every member runs, and that the others can reach it." // package advice adds the program's command for that
+	AsItIs       = "="                                                                           // the step's own text fits any program
+	CheckMembers = "Check that every member is running and that the other members can reach it." // package advice adds the program's command for that
 )
 
 // Rank orders troubles. A trouble can be the reason for those of later ranks, so a report begins with the first.

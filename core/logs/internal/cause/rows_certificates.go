@@ -27,13 +27,13 @@ var (
 
 // These steps belong to several remedies.
 var (
-	renewCertificate   = Step{Text: "Renew the certificate. `openssl x509 -noout -dates -in FILE` shows which one has run out; if none has, check the clocks. With kubeadm, run `kubeadm certs renew`. Then restart what uses it, one member at a time." + Caution, Docs: "op-guide/security/#notes-for-tls-authentication", General: "Renew the certificate. `openssl x509 -noout -dates -in FILE` shows which one has run out; if none has, check the clocks."}
-	checkAuthority     = Step{Text: "Use certificates from an authority that the other end trusts. Check them with `openssl verify -CAfile` against `--peer-trusted-ca-file` for members, `--trusted-ca-file` for clients, and the `--cacert` of `etcdctl` for the server.", Docs: "op-guide/security/#basic-setup", General: "Use certificates from an authority that the other end trusts."}
-	allowBothUsages    = Step{Text: "Issue the certificate with the usages serverAuth and clientAuth. A member uses its certificates at both ends of connections.", Docs: "op-guide/security/#tls-certificate-keyusage-and-extendedkeyusage", General: AsItIs}
-	useOneScheme       = Step{Text: "Use the same scheme at both ends. Compare http and https in the URLs that etcd listens on with those in `etcdctl member list`, in clients and in health probes.", Docs: "op-guide/security/#basic-setup", General: "Use the same scheme at both ends."}
-	presentCertificate = Step{Text: "Give the caller a certificate. `etcdctl` takes `--cert` and `--key`, and a member `--peer-cert-file` and `--peer-key-file`. Health probes can use `--listen-metrics-urls` instead.", Docs: "op-guide/security/#example-2-client-to-server-authentication-with-https-client-certificates", General: "Give the caller a certificate."}
-	inspectCertificate = Step{Text: "Check the certificate's dates, names, usages and authority. `openssl x509 -noout -text -in FILE` shows them, and the log of the end that refused it has the exact reason.", Docs: "op-guide/security/#notes-for-tls-authentication", General: AsItIs}
-	addSubjectNames    = Step{Text: "Issue a new certificate with the right subject alternative names. They must include the name or address in the URL and, for a peer certificate, the address that its connections come from.", Docs: "op-guide/security/#notes-for-tls-authentication", General: AsItIs}
+	renewCertificate   = Step{Text: "Renew the certificate. `openssl x509 -noout -dates -in FILE` shows whether a certificate has expired. If none has, check the clocks. With kubeadm, run `kubeadm certs renew`. Then restart whatever uses the certificate, one member at a time." + Caution, Docs: "op-guide/security/#notes-for-tls-authentication", General: "Renew the certificate. `openssl x509 -noout -dates -in FILE` shows whether a certificate has expired. If none has, check the clocks."}
+	checkAuthority     = Step{Text: "Use certificates signed by a CA that the other end trusts. Check them with `openssl verify -CAfile`. Verify peer certificates against `--peer-trusted-ca-file`, client certificates against `--trusted-ca-file`, and etcd's server certificate against the `--cacert` file that `etcdctl` uses.", Docs: "op-guide/security/#basic-setup", General: "Use certificates signed by a CA that the other end trusts."}
+	allowBothUsages    = Step{Text: "Issue the certificate with both the serverAuth and clientAuth key usages. A member uses its certificates both to accept connections and to open them.", Docs: "op-guide/security/#tls-certificate-keyusage-and-extendedkeyusage", General: AsItIs}
+	useOneScheme       = Step{Text: "Use the same scheme at both ends. Compare the scheme (http or https) of etcd's listen URLs with the URLs in `etcdctl member list`, in your clients and in your health probes.", Docs: "op-guide/security/#basic-setup", General: "Use the same scheme at both ends."}
+	presentCertificate = Step{Text: "Give the connecting client or member a certificate. `etcdctl` takes `--cert` and `--key`, and a member takes `--peer-cert-file` and `--peer-key-file`. Health probes can use `--listen-metrics-urls` instead.", Docs: "op-guide/security/#example-2-client-to-server-authentication-with-https-client-certificates", General: "Give the connecting client or member a certificate."}
+	inspectCertificate = Step{Text: "Check the certificate's dates, names, key usages and issuer. `openssl x509 -noout -text -in FILE` shows them. The end that rejected the certificate logs the exact reason.", Docs: "op-guide/security/#notes-for-tls-authentication", General: AsItIs}
+	addSubjectNames    = Step{Text: "Issue a new certificate with the right subject alternative names. They must include the name or address in the URL and, for a peer certificate, the address that the member connects from.", Docs: "op-guide/security/#notes-for-tls-authentication", General: AsItIs}
 )
 
 // certificateRows are about TLS. Most troubles have a row for peers, one for clients, and one for releases whose lines don't
@@ -43,168 +43,168 @@ var certificateRows = []Row{
 		ID: "peer-certificate-expired", Label: "expired certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     expired,
-		Says:     "A connection to a peer port failed, because a certificate had expired or was not yet valid.",
+		Says:     "A connection to a peer port failed because a certificate had expired or was not yet valid.",
 		Remedy:   []Step{renewCertificate},
 	},
 	{
 		ID: "client-certificate-expired", Label: "expired certificate", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     expired,
-		Says:     "A client's connection failed, because a certificate had expired or was not yet valid.",
+		Says:     "A client connection failed because a certificate had expired or was not yet valid.",
 		Remedy:   []Step{renewCertificate},
 	},
 	{
 		ID: "certificate-expired", Label: "expired certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: handshakes,
 		With:     expired,
-		Says:     "A connection failed, because a certificate had expired or was not yet valid.",
+		Says:     "A connection failed because a certificate had expired or was not yet valid.",
 		Remedy:   []Step{renewCertificate},
 	},
 	{
 		ID: "peer-certificate-authority", Label: "untrusted certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     unknownAuthority,
-		Says:     "A connection to a peer port failed, because a certificate came from an authority that the other end did not trust.",
+		Says:     "A connection to a peer port failed because a certificate was signed by a CA that the other end did not trust.",
 		Remedy:   []Step{checkAuthority},
 	},
 	{
 		ID: "client-certificate-authority", Label: "untrusted certificate", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     unknownAuthority,
-		Says:     "A client's connection failed, because a certificate came from an authority that the other end did not trust.",
+		Says:     "A client connection failed because a certificate was signed by a CA that the other end did not trust.",
 		Remedy:   []Step{checkAuthority},
 	},
 	{
 		ID: "certificate-authority", Label: "untrusted certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: handshakes,
 		With:     unknownAuthority,
-		Says:     "A connection failed, because a certificate came from an authority that the other end did not trust.",
+		Says:     "A connection failed because a certificate was signed by a CA that the other end did not trust.",
 		Remedy:   []Step{checkAuthority},
 	},
 	{
 		ID: "peer-certificate-name", Label: "wrong name in certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerFailures,
 		With:     wrongName,
-		Says:     "{member} did not accept a peer's certificate, because it was not valid for the name or address in the peer URL.",
+		Says:     "{member} rejected a peer's certificate because the certificate was not valid for the name or address in the peer URL.",
 		Remedy:   []Step{addSubjectNames},
 	},
 	{
 		ID: "client-certificate-name", Label: "wrong name in certificate", Rank: Client, Topic: certificates,
 		Messages: slices.Concat(clientFailures, []Message{{"", "authentication handshake failed"}}),
 		With:     wrongName,
-		Says:     "A client did not accept the server's certificate, because it was not valid for the name or address in the URL.",
+		Says:     "A client rejected a member's certificate because it was not valid for the name or address in the URL.",
 		Remedy:   []Step{addSubjectNames},
 	},
 	{
 		ID: "peer-certificate-source", Label: "wrong name in certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: []Message{{"3.2-3.7", "rejected connection"}},
 		With:     wrongName,
-		Says:     "{member} rejected a connection, because the caller's certificate was not valid for the address that it came from.",
+		Says:     "{member} rejected a connection because the other end's certificate was not valid for the address that the connection came from.",
 		Remedy:   []Step{addSubjectNames},
 	},
 	{
 		ID: "peer-certificate-usage", Label: "wrong key usage", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     wrongUsage,
-		Says:     "A connection to a peer port failed, because the key usage of a certificate did not allow it.",
+		Says:     "A connection to a peer port failed because a certificate had the wrong key usage.",
 		Remedy:   []Step{allowBothUsages},
 	},
 	{
 		ID: "client-certificate-usage", Label: "wrong key usage", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     wrongUsage,
-		Says:     "A client's connection failed, because the key usage of a certificate did not allow it.",
+		Says:     "A client connection failed because a certificate had the wrong key usage.",
 		Remedy:   []Step{allowBothUsages},
 	},
 	{
 		ID: "certificate-usage", Label: "wrong key usage", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: handshakes,
 		With:     wrongUsage,
-		Says:     "A connection failed, because the key usage of a certificate did not allow it.",
+		Says:     "A connection failed because a certificate had the wrong key usage.",
 		Remedy:   []Step{allowBothUsages},
 	},
 	{
 		ID: "peer-without-tls", Label: "TLS at one end only", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     withoutTLS,
-		Says:     "A connection to a peer port failed, because only one end used TLS.",
+		Says:     "A connection to a peer port failed because only one end used TLS.",
 		Remedy:   []Step{useOneScheme},
 	},
 	{
 		ID: "client-without-tls", Label: "TLS at one end only", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     withoutTLS,
-		Says:     "A client's connection failed, because only one end used TLS.",
+		Says:     "A client connection failed because only one end used TLS.",
 		Remedy:   []Step{useOneScheme},
 	},
 	{
 		ID: "connection-without-tls", Label: "TLS at one end only", Rank: Client, Topic: certificates,
 		Messages: handshakes,
 		With:     withoutTLS,
-		Says:     "A connection failed, because only one end used TLS.",
+		Says:     "A connection failed because only one end used TLS.",
 		Remedy:   []Step{useOneScheme},
 	},
 	{
-		ID: "peer-certificate-missing", Label: "no certificate shown", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "peer-certificate-missing", Label: "no certificate presented", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     noCertificate,
-		Says:     "A connection to a peer port failed, because the caller showed no certificate.",
+		Says:     "A connection to a peer port failed because the connecting side presented no certificate.",
 		Remedy:   []Step{presentCertificate},
 	},
 	{
-		ID: "client-certificate-missing", Label: "no certificate shown", Rank: Client, Topic: certificates,
+		ID: "client-certificate-missing", Label: "no certificate presented", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     noCertificate,
-		Says:     "A client's connection failed, because the caller showed no certificate.",
+		Says:     "A client connection failed because the connecting side presented no certificate.",
 		Remedy:   []Step{presentCertificate},
 	},
 	{
-		ID: "certificate-missing", Label: "no certificate shown", Rank: Client, Topic: certificates,
+		ID: "certificate-missing", Label: "no certificate presented", Rank: Client, Topic: certificates,
 		Messages: handshakes,
 		With:     noCertificate,
-		Says:     "A connection failed, because the caller showed no certificate.",
+		Says:     "A connection failed because the connecting side presented no certificate.",
 		Remedy:   []Step{presentCertificate},
 	},
 	{
-		ID: "peer-certificate-refused", Label: "certificate refused", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "peer-certificate-refused", Label: "certificate rejected", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     badCertificate,
-		Says:     "A connection to a peer port failed, because one end did not accept the other's certificate.",
+		Says:     "A connection to a peer port failed because one end rejected the other's certificate.",
 		Remedy:   []Step{inspectCertificate},
 	},
 	{
-		ID: "client-certificate-refused", Label: "certificate refused", Rank: Client, Topic: certificates,
+		ID: "client-certificate-refused", Label: "certificate rejected", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     badCertificate,
-		Says:     "A client's connection failed, because one end did not accept the other's certificate.",
+		Says:     "A client connection failed because one end rejected the other's certificate.",
 		Remedy:   []Step{inspectCertificate},
 	},
 	{
-		ID: "certificate-refused", Label: "certificate refused", Rank: Degraded, Topic: certificates,
+		ID: "certificate-refused", Label: "certificate rejected", Rank: Degraded, Topic: certificates,
 		Messages: handshakes,
 		With:     badCertificate,
-		Says:     "A connection failed, because one end did not accept the other's certificate.",
+		Says:     "A connection failed because one end rejected the other's certificate.",
 		Remedy:   []Step{inspectCertificate},
 	},
 	{
 		ID: "certificate-not-allowed", Label: "certificate not allowed", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: []Message{{"3.2-3.7", "rejected connection"}},
 		With:     []string{"client certificate authentication failed", "CommonName authentication failed", "certificate serial"},
-		Says:     "{member} rejected a certificate whose name was not among the allowed ones, or that was revoked.",
-		Remedy:   []Step{{Text: "Compare the certificate with the settings that restrict callers. They are `--peer-cert-allowed-cn`, the flags that end in `-allowed-hostname`, and those that end in `-crl-file`.", Docs: "op-guide/configuration/#security", General: "Compare the certificate with the settings that restrict callers."}},
+		Says:     "{member} rejected a certificate that had been revoked or whose name was not on the allowed list.",
+		Remedy:   []Step{{Text: "Compare the certificate with the settings that restrict who may connect. These settings are `--peer-cert-allowed-cn`, the flags that end in `-allowed-hostname`, and those that end in `-crl-file`.", Docs: "op-guide/configuration/#security", General: "Compare the certificate with the settings that restrict who may connect."}},
 	},
 	{
 		ID: "tls-settings-differ", Label: "TLS settings differ", Rank: Client, Topic: certificates,
 		Messages: []Message{{"3.2-3.7", "rejected connection"}},
 		With:     []string{"tls: no cipher suite supported", "unsupported versions", "unsupported SSLv2", "protocol version not supported"},
-		Says:     "{member} rejected a connection, because the two ends had no TLS version or cipher suite in common.",
-		Remedy:   []Step{{Text: "Compare `--tls-min-version` and `--cipher-suites` with what the caller offers. The line has its address; it may only be a scanner.", Docs: "op-guide/configuration/#security", General: "Compare the TLS versions and cipher suites of the two ends. The line has the caller's address; it may only be a scanner."}},
+		Says:     "{member} rejected a connection because the two ends had no TLS version or cipher suite in common.",
+		Remedy:   []Step{{Text: "Compare `--tls-min-version` and `--cipher-suites` with what the other end offers. The log message shows the remote address, which may just be a scanner.", Docs: "op-guide/configuration/#security", General: "Compare the TLS versions and cipher suites of the two ends. The log message shows the remote address, which may just be a scanner."}},
 	},
 	{
 		ID: "handshake-abandoned", Label: "unfinished TLS handshake", Rank: Symptom,
 		Messages: []Message{{"3.2-3.7", "rejected connection"}},
 		With:     []string{"EOF", "connection reset by peer", "i/o timeout", "broken pipe"},
-		Says:     "A connection to {member} ended before the TLS handshake was over: a port check, or a client or peer that gave up.",
-		Remedy:   []Step{{Text: "Check whose address the line has. If it is a load balancer or a TCP probe, the line is harmless, and asking /health over HTTP avoids it. If it is a client or a member, read its log.", Docs: "op-guide/monitoring/#health-check", General: "Check whose address the line has. If it is a load balancer or a TCP probe, the line is harmless. If it is a client or a member, read its log."}},
+		Says:     "A connection to {member} closed before the TLS handshake finished: either a probe was testing whether the port was open, or a client or peer gave up.",
+		Remedy:   []Step{{Text: "Check the remote address in the log message. If the address belongs to a load balancer or a TCP probe, the warning is harmless, and you can avoid it by probing /health over HTTP instead. If the address belongs to a client or a member, read that client's or member's log.", Docs: "op-guide/monitoring/#health-check", General: "Check the remote address in the log message. If the address belongs to a load balancer or a TCP probe, the warning is harmless. If the address belongs to a client or a member, read that client's or member's log."}},
 	},
 }

@@ -18,8 +18,8 @@ var peerFailures = []Message{
 
 // These steps belong to several remedies.
 var (
-	checkDNS     = Step{Text: "Check DNS from the host of {member}. Under Kubernetes, a pod has a name only while it exists, and the headless service needs `publishNotReadyAddresses: true`.", Docs: "op-guide/kubernetes/", General: AsItIs}
-	checkNetwork = Step{Text: "Check the host of {peer} and the network to it. The peer port, usually 2380, must be open in both directions, in firewalls, security groups and network policies.", Docs: "op-guide/failures/#network-partition", General: "Check the host of {peer} and the network to it. The peer port must be open in both directions, in firewalls, security groups and network policies."}
+	checkDNS     = Step{Text: "Check DNS from the host of {member}. On Kubernetes, a pod's DNS name resolves only while the pod exists, and the headless service needs `publishNotReadyAddresses: true`.", Docs: "op-guide/kubernetes/", General: AsItIs}
+	checkNetwork = Step{Text: "Check the host of {peer} and the network to it. The peer port, usually 2380, must be open in both directions in your firewalls, security groups and network policies.", Docs: "op-guide/failures/#network-partition", General: "Check the host of {peer} and the network to it. The peer port must be open in both directions in your firewalls, security groups and network policies."}
 )
 
 // peerRows are about the connections between members.
@@ -29,7 +29,7 @@ var peerRows = []Row{
 		Messages: peerFailures,
 		With:     []string{"no such host", "server misbehaving", "lookup "},
 		Unless:   []string{"does not match any of DNSNames", "operation was canceled"},
-		Says:     "{member} could not reach {peer}, because DNS did not resolve the name.",
+		Says:     "{member} could not reach {peer} because the DNS lookup failed.",
 		Remedy:   []Step{checkDNS},
 	},
 	{
@@ -42,29 +42,29 @@ var peerRows = []Row{
 		ID: PeerRefused, Label: "connection refused", Rank: Degraded, Peers: Silent,
 		Messages: peerFailures,
 		With:     []string{"connection refused", "actively refused"},
-		Says:     "{member} could not reach {peer}: the connection was refused, so probably no etcd listened there.",
-		Neutral:  "{member} could not reach {peer}: the connection was refused, so probably nothing listened there.",
+		Says:     "{member} could not reach {peer}: the connection was refused, so etcd was probably not listening at that address.",
+		Neutral:  "{member} could not reach {peer}: the connection was refused, so probably nothing was listening at that address.",
 		Guess:    true,
-		Remedy:   []Step{{Text: "Check that etcd runs on {peer}. If it does not, its own log says why. If it does, compare its `--listen-peer-urls` with its URL in `etcdctl member list`." + Caution, Docs: "op-guide/failures/#minor-followers-failure", General: "Check that {peer} runs. If it does not, its own log says why." + Caution}},
+		Remedy:   []Step{{Text: "Check that etcd is running on {peer}. If it isn't, that member's log says why. If it is, compare the member's `--listen-peer-urls` with its peer URL in `etcdctl member list`." + Caution, Docs: "op-guide/failures/#minor-followers-failure", General: "Check that {peer} is running. If it isn't, that member's log says why." + Caution}},
 	},
 	{
 		ID: "peer-no-route", Label: "no route to peer", Rank: Degraded, Peers: Silent,
 		Messages: peerFailures,
 		With:     []string{"no route to host", "network is unreachable", "host is down"},
-		Says:     "{member} had no route to {peer}: a host was down, or the network or a firewall blocked the way.",
+		Says:     "{member} had no route to {peer}: a host was down, or the network or a firewall blocked the connection.",
 		Remedy:   []Step{checkNetwork},
 	},
 	{
 		ID: "peer-timed-out", Label: "peer timed out", Rank: Degraded, Peers: Silent,
 		Messages: peerFailures,
 		With:     []string{"i/o timeout", "timed out", "deadline exceeded", "Client.Timeout", "handshake timeout"},
-		Says:     "{member} got no answer in time from {peer}: a host was down or overloaded, or the network dropped packets.",
+		Says:     "{member} timed out waiting for {peer}: a host was down or overloaded, or the network dropped packets.",
 		Remedy:   []Step{checkNetwork},
 	},
 	{
 		ID: ClockDrift, Label: "clocks differ", Rank: Degraded,
 		Messages: []Message{{"3.4-3.7", "prober found high clock drift"}, {"3.0-3.4", "the clock difference against peer <peer> is too high [<took> >"}},
-		Says:     "{member} measured a clock difference of {took} to {peer}.",
-		Remedy:   []Step{{Text: "Synchronise the clocks with NTP (`chronyc tracking`, `timedatectl`). The line does not say which is wrong, and a very slow answer can look the same. Raft does not depend on the clocks, but certificates and tokens do.", General: AsItIs}},
+		Says:     "{member} measured a clock difference of {took} relative to {peer}.",
+		Remedy:   []Step{{Text: "Synchronise the clocks with NTP (`chronyc tracking`, `timedatectl`). The log doesn't show which clock is wrong, and a very slow response from a peer can cause the same warning. Raft does not depend on the clocks, but certificates and tokens do.", General: AsItIs}},
 	},
 }

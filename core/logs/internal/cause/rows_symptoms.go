@@ -4,8 +4,8 @@ import "slices"
 
 // These steps belong to several remedies.
 var (
-	checkMajority = Step{Text: "Check that a majority of the members runs and is connected. Run `etcdctl endpoint status` with all their endpoints, and read the logs of those that don't answer.", Docs: "op-guide/failures/#majority-failure", General: CheckMembers}
-	checkSpeed    = Step{Text: "Check the disks and the network, if there is a leader. Look at `etcd_disk_wal_fsync_duration_seconds` and `etcd_network_peer_round_trip_time_seconds`.", Docs: "metrics/#disk", General: "Check the disks and the network, if there is a leader."}
+	checkMajority = Step{Text: "Check that a majority of the members are running and connected. Run `etcdctl endpoint status` with the endpoints of all members, and read the logs of the members that don't respond.", Docs: "op-guide/failures/#majority-failure", General: CheckMembers}
+	checkSpeed    = Step{Text: "Check the disks and the network if the cluster has a leader. Look at `etcd_disk_wal_fsync_duration_seconds` and `etcd_network_peer_round_trip_time_seconds`.", Docs: "metrics/#disk", General: "Check the disks and the network if the cluster has a leader."}
 )
 
 // symptomRows show trouble without its reason. They come last, so that a row for the error in the same line wins.
@@ -14,23 +14,23 @@ var symptomRows = []Row{
 		ID: "not-published", Label: "could not register", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{{"3.4-3.7", "failed to publish local member to cluster through raft"}, {"3.0-3.4", "publish error"}},
 		Unless:   []string{"request cancelled", "server stopped"},
-		Says:     "{member} could not register with the cluster after starting, which usually means that no majority was reachable.",
+		Says:     "{member} could not register with the cluster after starting, which usually means that a majority of the members could not be reached.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
-		ID: "no-leader", Label: "no leader known", Rank: Symptom, Topic: availability, Passes: true,
+		ID: "no-leader", Label: "no leader", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{
 			{"3.0-3.7", "etcdserver: no leader"}, {"3.5-3.7", "serving /health false; no leader"}, {"3.2-3.4", "health error; no leader"},
 			{"3.0-3.7", "no leader at term <*>; dropping"},
 		},
-		Says:   "A member knew no leader, and so could not serve a request.",
+		Says:   "A member had no leader, so it could not serve a request.",
 		Remedy: []Step{checkMajority},
 	},
 	{
 		ID: "leader-changed", Label: "leader changed", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{{"3.3-3.7", "etcdserver: leader changed"}, {"3.0-3.7", "possibly due to previous leader failure"}},
-		Says:     "A request failed around a change of the leader.",
-		Remedy:   []Step{{Text: "Collect the logs of all members from the same minutes. They show why the leader changed. After a planned restart, the client only has to try again.", Docs: "op-guide/failures/#leader-failure", General: "Collect the logs of all members from the same minutes. They show why the leader changed."}},
+		Says:     "A request failed around the time of a leader change.",
+		Remedy:   []Step{{Text: "Collect the logs of all members for the same time period. These logs show why the leader changed. After a planned restart, the client only needs to retry.", Docs: "op-guide/failures/#leader-failure", General: "Collect the logs of all members for the same time period. These logs show why the leader changed."}},
 	},
 	{
 		ID: "slow-read-index", Label: "slow reads", Rank: Symptom, Topic: availability, Passes: true,
@@ -38,75 +38,75 @@ var symptomRows = []Row{
 			{"3.4-3.7", "waiting for ReadIndex response took too long"}, {"3.1-3.7", "timed out waiting for read index response"},
 			{"3.1-3.7", "ignored out-of-date read index response"},
 		},
-		Says:   "Reads on {member} waited too long for the leader: there was none, or it or the network was slow.",
+		Says:   "Reads on {member} waited too long for the leader: either there was no leader, or the leader or the network was slow.",
 		Remedy: []Step{checkMajority, checkSpeed},
 	},
 	{
 		ID: "request-timed-out", Label: "request timed out", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{{"3.0-3.7", "etcdserver: request timed out"}},
-		Says:     "A request timed out in etcd, which usually means no majority or a slow disk.",
-		Neutral:  "A request timed out, which usually means no majority or a slow disk.",
+		Says:     "A request timed out in etcd, which usually means that there was no quorum or that a disk was slow.",
+		Neutral:  "A request timed out, which usually means that there was no quorum or that a disk was slow.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
-		ID: "request-abandoned", Label: "request given up", Rank: Symptom, Topic: availability, Passes: true,
+		ID: "request-abandoned", Label: "request abandoned", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{{"3.4-3.7", "apply request took too long"}, {"3.1-3.4", "took too long (<took>) to execute"}},
 		With:     []string{"context canceled", "deadline exceeded"},
-		Says:     "A request to {member} was given up after {took} without an answer.",
+		Says:     "A request to {member} was abandoned after waiting {took} for a response.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
 		ID: "health-check-failed", Label: "health check failed", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{{"3.4-3.7", "serving /health false"}, {"3.2-3.7", "health error"}, {"3.4-3.7", "Health check error"}},
-		Says:     "A health check of {member} failed.",
+		Says:     "A health check on {member} failed.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
 		ID: "client-timed-out", Label: "client timed out", Rank: Symptom, Topic: availability,
 		Messages: clientFailures,
 		With:     []string{"deadline exceeded", "exceeded header timeout"},
-		Says:     "A client got no answer from etcd in time.",
-		Neutral:  "A client got no answer in time.",
+		Says:     "A client timed out waiting for etcd.",
+		Neutral:  "A client timed out waiting for a response.",
 		Remedy: []Step{
 			checkEndpoints,
-			{Text: "Check the client's certificates if etcd uses TLS. `etcdctl` needs `--cacert`, and often `--cert` and `--key`; without them it just times out.", Docs: "op-guide/security/#example-2-client-to-server-authentication-with-https-client-certificates"},
+			{Text: "Check the client's certificates if etcd uses TLS. `etcdctl` needs `--cacert`, and often `--cert` and `--key`. Without them, it simply times out.", Docs: "op-guide/security/#example-2-client-to-server-authentication-with-https-client-certificates"},
 			checkMajority,
 		},
 	},
 	{
 		ID: "endpoint-unhealthy", Label: "unhealthy endpoint", Rank: Symptom, Topic: availability,
 		Messages: etcdctlFailures,
-		Says:     "At least one endpoint gave `etcdctl` no good answer.",
-		Neutral:  "At least one endpoint gave a client no good answer.",
+		Says:     "At least one endpoint did not respond successfully to `etcdctl`.",
+		Neutral:  "At least one endpoint did not respond successfully to a client.",
 		Remedy:   []Step{checkEndpoints, checkMajority},
 	},
 	{
-		ID: "embedded-etcd-silent", Label: "no answer from etcd", Rank: Symptom, Topic: availability, Info: true, Passes: true,
+		ID: "embedded-etcd-silent", Label: "no response from etcd", Rank: Symptom, Topic: availability, Info: true, Passes: true,
 		Messages: []Message{
 			{"", "Failed to check local etcd status"}, {"", "Waiting for etcd server to become available"},
 			{"", "Failed to test etcd connection"}, {"", "Failed to test data store connection"},
 		},
-		Says:    "The server got no answer from its own etcd.",
-		Neutral: "The server got no answer from its own store.",
-		Remedy:  []Step{{Text: "Check that etcd runs on every server. A few such lines are normal during a start. If they go on, the last error or etcd's own lines may say why. The servers must reach each other on port 2380." + Caution}},
+		Says:    "The k3s or RKE2 server got no response from its embedded etcd.",
+		Neutral: "The server got no response from its own data store.",
+		Remedy:  []Step{{Text: "Check that etcd is running on every server node. A few of these messages are normal during startup. If they continue, the last error or etcd's own log lines may say why. The servers must be able to reach each other on port 2380." + Caution}},
 	},
 	{
-		ID: "handover-failed", Label: "handover failed", Rank: Symptom,
+		ID: "handover-failed", Label: "leadership transfer failed", Rank: Symptom,
 		Messages: []Message{{"3.4-3.7", "leadership transfer failed"}, {"3.1-3.4", "failed to transfer leadership"}},
-		Says:     "{member} could not hand over the leadership before stopping.",
-		Remedy:   []Step{{Text: "Stop one member at a time, while the others are healthy. A leader hands over only to a member that it is connected to; otherwise the others must wait for an election.", Docs: "op-guide/failures/#leader-failure", General: AsItIs}},
+		Says:     "{member} could not transfer leadership before stopping.",
+		Remedy:   []Step{{Text: "Stop one member at a time, while the others are healthy. A leader transfers leadership only to a member that it is connected to. If the transfer fails, the other members must wait for an election.", Docs: "op-guide/failures/#leader-failure", General: AsItIs}},
 	},
 	{
 		ID: "stopping", Label: "member stopping", Rank: Symptom, Passes: true,
 		Messages: []Message{{"3.4-3.7", "stopped publish because server is"}, {"3.0-3.7", "etcdserver: server stopped"}, {"3.0-3.7", "raft: stopped"}},
-		Says:     "A request or message was given up, because the member was stopping.",
-		Remedy:   []Step{{Text: "Read the lines before this one, unless the stop was planned. They show a signal or an error.", General: AsItIs}},
+		Says:     "A request or message was abandoned because the member was shutting down.",
+		Remedy:   []Step{{Text: "Read the preceding log lines, unless the shutdown was planned. They show a signal or an error.", General: AsItIs}},
 	},
 	{
-		ID: "client-stream-broken", Label: "client stream broke", Rank: Symptom,
+		ID: "client-stream-broken", Label: "client stream interrupted", Rank: Symptom,
 		Messages: []Message{{"3.2-3.7", "request from gRPC stream"}, {"3.2-3.7", "response to gRPC stream"}},
-		Says:     "A client's stream for watches or leases broke.",
-		Remedy:   []Step{{Text: "Check whether the client restarted, or a proxy closed the connection. Clients connect again by themselves, so a few such lines are harmless.", Docs: "learning/api/#watch-streams", General: AsItIs}},
+		Says:     "A client's watch or lease stream was interrupted.",
+		Remedy:   []Step{{Text: "Check whether the client restarted, or a proxy closed the connection. Clients reconnect automatically, so a few of these warnings are harmless.", Docs: "learning/api/#watch-streams", General: AsItIs}},
 	},
 	{
 		ID: "slow-response", Label: "slow response", Rank: Symptom, Topic: Load,
@@ -117,8 +117,8 @@ var symptomRows = []Row{
 	{
 		ID: PeerUnknown, Label: "unknown peer", Rank: Symptom,
 		Messages: []Message{{"3.4-3.7", "failed to find remote peer in cluster"}, {"3.0-3.4", "failed to find member <peer> in cluster"}},
-		Says:     "{member} got a call from a peer that was not in the local list of members.",
-		Remedy:   []Step{{Text: "Compare `etcdctl member list` on each member. A few such lines are normal while a member starts or is added.", Docs: "op-guide/runtime-configuration/#add-a-new-member"}},
+		Says:     "{member} received a request from a peer that was not in the local member list.",
+		Remedy:   []Step{{Text: "Run `etcdctl member list` against each member and compare the results. A few of these warnings are normal while a member is starting or being added.", Docs: "op-guide/runtime-configuration/#add-a-new-member"}},
 	},
 	{
 		ID: "peer-connection-lost", Label: "peer connection lost", Rank: Symptom, Peers: Silent,
@@ -127,7 +127,7 @@ var symptomRows = []Row{
 			{"3.4-3.7", "failed to read <peer> on stream"},
 		}),
 		Unless: []string{"x509", "tls: "},
-		Says:   "The connection of {member} to {peer} failed or ended.",
-		Remedy: []Step{{Text: "Read the log of {peer} from the same minute. It shows whether that member stopped. If it did not, check the network between them.", Docs: "op-guide/failures/#minor-followers-failure", General: AsItIs}},
+		Says:   "The connection between {member} and {peer} failed or was closed.",
+		Remedy: []Step{{Text: "Read the log of {peer} from the same minute. That log shows whether the peer stopped. If the peer kept running, check the network between the members.", Docs: "op-guide/failures/#minor-followers-failure", General: AsItIs}},
 	},
 }

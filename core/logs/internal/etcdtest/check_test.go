@@ -57,8 +57,8 @@ func (s scenario) check(t *testing.T, dir string, ignored []string) {
 }
 
 // followUp matches the advice that a repaired cluster may still get: about the cause, the next time, or the load of the machine.
-var followUp = regexp.MustCompile(`^(Find out|Expect|Set an alert|Restart members one at a time|Read before|Give clients|Keep the|` +
-	`Check that you meant .* to start empty|Add the next member|Add new members|Check that all members are in this cluster|Check whether an alarm is still on|Check how the previous|` +
+var followUp = regexp.MustCompile(`^(Find out|Expect|Set an alert|Restart members one at a time|Read the key before|Give clients|Keep the|` +
+	`[^.]* started with no data, so check that this was intended|Add the next member|Add new members|Check that all members are in this cluster|Check whether an alarm is still active|Check how the previous|` +
 	`Compare the (revisions|members)|Check that the members' data is the same|` +
 	`Check the cgroup|Check the (disk|network)|Check that etcd gets|Look for requests|Examine the running|Search etcd)`)
 

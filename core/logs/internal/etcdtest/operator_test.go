@@ -38,21 +38,21 @@ const memberNames = `etcd-\d(?:(?:,| and) etcd-\d)*`
 // instruction matches a command, or one of the phrases that the operator understands.
 var instruction = regexp.MustCompile("`((?:etcdctl|mv|cp) [^`]*)`" +
 	`|Stop (all members|that member|` + memberNames + `)` +
-	`|start (that member|etcd-\d) with the settings that this prints` +
-	`|^(?:Bring back|Start|Check that etcd runs on) (` + memberNames + `)(?:\.| again| once more)` +
-	`|Start it once with .--force-new-cluster|take the flag out|^Take .--force-new-cluster. out of the settings of (etcd-\d)`)
+	`|start (that member|etcd-\d) with the settings that this command prints` +
+	`|^(?:Bring back|Start|Check that etcd is running on) (` + memberNames + `)(?:\.| again| once more)` +
+	`|Start it once with .--force-new-cluster|then remove the flag|^Remove .--force-new-cluster. from the configuration of (etcd-\d)`)
 
 // comparison is the command that the caution has for afterwards. requireOneCluster runs it.
 const comparison = "etcdctl endpoint hashkv -w json --cluster"
 
-const agreementCheck = "Check that the other members have a leader and agree"
+const agreementCheck = "Check that the other members have a leader and the same data"
 
 // follow carries out the steps in their order. "That member" is the affected one, which may be nil.
 func (o *operator) follow(steps []logs.Advice, affected *member) {
 	var current *member // the member that "it" stands for
-	o.isCautious = slices.ContainsFunc(steps, func(s logs.Advice) bool { return strings.Contains(s.Text, "and copy its data folder") })
+	o.isCautious = slices.ContainsFunc(steps, func(s logs.Advice) bool { return strings.Contains(s.Text, "and copy its data directory") })
 	for i, step := range steps {
-		o.warned = o.warned || strings.Contains(step.Text, "only in the data that you set aside")
+		o.warned = o.warned || strings.Contains(step.Text, "only in the data that you moved aside")
 		isPartOfRepair := slices.ContainsFunc(steps[i:], func(s logs.Advice) bool { return s.Destructive })
 		mustWork := step.Destructive || isPartOfRepair && (i == 0 || strings.HasPrefix(step.Text, "Make a backup"))
 		isUnsafe := strings.HasPrefix(step.Text, agreementCheck) && !o.othersAgree(step.Text)
@@ -87,7 +87,7 @@ func (o *operator) follow(steps []logs.Advice, affected *member) {
 				current.flags["force-new-cluster"] = "true"
 				current.start()
 				current.awaitReady()
-			case m[0] == "take the flag out":
+			case m[0] == "then remove the flag":
 				current.dropForceFlag()
 			}
 		}

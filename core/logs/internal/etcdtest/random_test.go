@@ -190,12 +190,12 @@ func (r *randomRun) followWords(advice string) {
 	case r.isAtManual:
 	case strings.HasPrefix(advice, "If the stop was not planned"):
 		r.bringBack(r.members)
-	case strings.Contains(advice, "a new, empty data folder. It still starts with the data of a member that has been removed"):
-		r.addAgain(r.named(strings.SplitN(advice, " a new, empty data folder", 2)[0], nil))
+	case strings.Contains(advice, "a new, empty data directory. It is still starting with the data of a member that has been removed"):
+		r.addAgain(r.named(strings.SplitN(advice, " a new, empty data directory", 2)[0], nil))
 	case !strings.Contains(advice, "alarm disarm") && r.hasSilentAlarm():
 		r.paste("etcdctl endpoint status -w json", true)
 		r.paste("etcdctl compact REVISION --physical && etcdctl defrag --cluster && etcdctl alarm disarm", false)
-	case strings.Contains(advice, "If nothing can run there, copy the data folder"):
+	case strings.Contains(advice, "If you cannot run a member at that address, copy the data directory"):
 		r.isAtManual = r.hasUnreachable
 	case strings.Contains(advice, "or writes keep failing, follow") && len(r.members) == 1:
 		r.settle()

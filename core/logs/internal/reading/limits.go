@@ -18,7 +18,7 @@ const (
 
 // limitError returns the error for an exceeded limit. noun names the things that are counted.
 func limitError(limit int, noun string) error {
-	return fmt.Errorf("more than %d %s (give fewer logs, or only the hours around the trouble)", limit, noun)
+	return fmt.Errorf("more than %d %s (use fewer logs, or only the hours around the problem)", limit, noun)
 }
 
 // budget tracks a reader's use of these limits.
@@ -43,7 +43,7 @@ func (b *budget) spend(f *fact.Fact) error {
 	case len(b.elected) > termsWithLeaderMax:
 		return limitError(termsWithLeaderMax, "terms with a leader")
 	case b.facts > factsMax:
-		return limitError(factsMax, "lines about raft, disks and members")
+		return limitError(factsMax, "lines about Raft, disks and members")
 	case b.bytes > factBytesMax:
 		return limitError(factBytesMax>>20, "MiB of names, keys and errors")
 	case !b.admit(f.Member, f.Peer, f.Other) || !b.admit(f.Voters...) || !b.admit(f.Learners...):

@@ -60,7 +60,7 @@ func TestReadingStopsWhenTheBudgetIsSpent(t *testing.T) {
 		"members":    {budget{ids: ids, elected: map[uint64]bool{}}, elections.String(), "500 members"},
 		"terms":      {budget{ids: map[fact.ID]bool{}, elected: terms}, elections.String(), "100000 terms"},
 		"names":      {budget{bytes: factBytesMax - 2*len("abc")}, names.String(), "128 MiB"},
-		"jumps back": {budget{processes: processesMax - 2}, jumps.String(), "100000 starts of etcd and jumps back"},
+		"jumps back": {budget{processes: processesMax - 2}, jumps.String(), "100000 etcd restarts and backward jumps"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -144,7 +144,7 @@ func (r *Logs) addRecord(rec *record.Record, writers map[string]*Stream) error {
 	r.Files[index].HasRecords = true
 	is := fact.Match(rec, f)
 	if r.budget.processes >= processesMax {
-		return limitError(processesMax, "starts of etcd and jumps back in time")
+		return limitError(processesMax, "etcd restarts and backward jumps in time")
 	}
 	s := r.advanceStream(rec, f, writers)
 	if is = is && f.Kind != fact.None; is {

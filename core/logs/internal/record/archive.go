@@ -128,7 +128,7 @@ func (w *walker) walkTar(name string, from io.Reader, depth int) error {
 		case errors.Is(err, io.EOF):
 			return nil
 		case header == nil:
-			return fmt.Errorf("the tar archive is damaged or cut off: %w", err)
+			return fmt.Errorf("the tar archive is damaged or truncated: %w", err)
 		case header.Typeflag == tar.TypeReg:
 			w.member(name, header.Name, depth, func() (io.Reader, error) { return archive, nil })
 		}
@@ -143,11 +143,11 @@ func (w *walker) walkZip(name string, file io.Reader, content *bufio.Reader, dep
 	}
 	archive, err := zip.NewReader(at, size)
 	if archive == nil {
-		return fmt.Errorf("the zip archive is damaged or cut off: %w", err)
+		return fmt.Errorf("the zip archive is damaged or truncated: %w", err)
 	}
 	for _, f := range archive.File {
 		if f.Name == "[Content_Types].xml" || f.Name == "mimetype" {
-			return NoLog("a spreadsheet or another office document (if it has a log, save it as CSV or text)")
+			return NoLog("a spreadsheet or another office document (if it contains a log, save it as CSV or text)")
 		}
 	}
 	for _, f := range archive.File {
@@ -160,7 +160,7 @@ func (w *walker) walkZip(name string, file io.Reader, content *bufio.Reader, dep
 			}
 			content, err := f.Open()
 			if errors.Is(err, zip.ErrAlgorithm) {
-				err = errors.New("it is packed with a rare method (unpack the archive with 7z x FILE)")
+				err = errors.New("it uses an unsupported compression method (unpack the archive with 7z x FILE)")
 			}
 			return content, err
 		})

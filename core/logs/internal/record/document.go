@@ -37,7 +37,7 @@ const (
 	whiteSpace       = " \t\r\n"
 )
 
-var errCutJSON = errors.New("the JSON is damaged or cut off (export it again)")
+var errCutJSON = errors.New("the JSON is damaged or truncated (export it again)")
 
 func (d *document) isOpen() bool { return len(d.open) > 0 }
 

@@ -20,7 +20,7 @@ type form struct {
 }
 
 func packedWith(name, magic, command string) form {
-	return form{name, 0, magic, errors.New("it is packed with " + name + " (unpack it with " + command + ")")}
+	return form{name, 0, magic, errors.New("it is compressed with " + name + " (unpack it with " + command + ")")}
 }
 
 var forms = []form{
@@ -37,10 +37,10 @@ var forms = []form{
 	packedWith("compress", "\x1f\x9d", "uncompress FILE"),
 	packedWith("7-Zip", "7z\xbc\xaf\x27\x1c", "7z x FILE"),
 	packedWith("RAR", "Rar!\x1a\x07", "unrar x FILE"),
-	{"journal", 0, "LPKSHHRH", errors.New("it is a binary journal of systemd (turn it into text with journalctl --file FILE -o short-iso-precise > host.txt)")},
+	{"journal", 0, "LPKSHHRH", errors.New("it is a binary systemd journal (convert it to text with journalctl --file FILE -o short-iso-precise > host.txt)")},
 	{"bbolt", 16, "\xed\xda\x0c\xed", NoLog("a bbolt database, such as etcd's db or a snapshot of it (etcdutl snapshot status FILE describes it)")},
 	// After its length, the first record has the type of a checksum.
-	{"WAL", 8, "\x08\x04\x10", NoLog("etcd's write-ahead file, which holds its data (etcd-dump-logs DATA-DIR prints it)")},
+	{"WAL", 8, "\x08\x04\x10", NoLog("an etcd WAL file, which holds etcd's data (etcd-dump-logs DATA-DIR prints it)")},
 }
 
 // HeadBytes is how much of a file MayBeLog needs.

@@ -20,13 +20,13 @@ const (
 )
 
 var (
-	errFileBytes = errors.New("more than 4 GiB in one file (cut out the hours around the trouble)")
-	errLines     = errors.New("more than 20 million lines in one file (cut out the hours around the trouble)")
+	errFileBytes = errors.New("more than 4 GiB in one file (keep only the hours around the problem)")
+	errLines     = errors.New("more than 20 million lines in one file (keep only the hours around the problem)")
 	errLineBytes = errors.New("a line of more than 1 GiB (is this a log?)")
-	errHeldBytes = errors.New("more than 256 MiB in an export or with the newest line first (export fewer hours, or turn the log round with tac)")
+	errHeldBytes = errors.New("more than 256 MiB in an export, or in a log with the newest line first (export fewer hours, or reverse the log with tac)")
 	errZipBytes  = errors.New("a zip archive of more than 256 MiB (unpack it with unzip FILE)")
 	errMembers   = errors.New("more than 100000 files in one archive (unpack only the logs)")
-	errNesting   = errors.New("it is packed too many times over (unpack it first)")
+	errNesting   = errors.New("it has too many nested layers of compression or archives (unpack it first)")
 )
 
 // limitedReader fails after fileBytesMax bytes. It repeats its first error, because bufio.Reader.Peek forgets errors.

@@ -43,4 +43,4 @@ func isToolNote(text []byte) bool {
 	return choosesPod || hasPageTokens || hasAnyPrefix(text, toolNotes...)
 }
 
-var errYAML = errors.New("it is the YAML of gcloud logging read (export it again with --format=json)")
+var errYAML = errors.New("it is YAML output from gcloud logging read (export it again with --format=json)")

@@ -29,10 +29,10 @@ func (r *recorder) apply(s *recording.State, n core.NodeID, h timelineEvent) str
 	case h.absenceEnd != nil:
 		s.Up, s.Why = true, ""
 		r.replaying[h.member] = true
-		return fmt.Sprintf("%s starts again.", name)
+		return fmt.Sprintf("%s restarts.", name)
 	case h.stallStart != nil && h.stallStart.Kind == fact.SlowDisk:
 		s.DiskHangs = true
-		return fmt.Sprintf("A write to the disk of %s begins that takes %s.", name, wording.FormatDuration(h.stallStart.Took))
+		return fmt.Sprintf("%s begins a disk write that will take %s.", name, wording.FormatDuration(h.stallStart.Took))
 	case h.stallStart != nil:
 		s.Paused = true
 		return fmt.Sprintf("%s is frozen for %s.", name, wording.FormatDuration(h.stallStart.Took))
@@ -61,7 +61,7 @@ func (r *recorder) applyPeerReport(s *recording.State, n core.NodeID, name strin
 	case f.Kind == fact.LearnedLeader || f.Kind == fact.ChangedLeader:
 		enter(f.Term, core.Leader)
 		s.KnowsLeader, s.Leader = true, n
-		text = fmt.Sprintf("%s leads term %d.", name, f.Term)
+		text = fmt.Sprintf("%s is the leader of term %d.", name, f.Term)
 	case f.PreVote:
 	case f.Kind == fact.GotVote:
 		enter(f.Term, core.Follower)
@@ -70,7 +70,7 @@ func (r *recorder) applyPeerReport(s *recording.State, n core.NodeID, name strin
 	case f.Kind == fact.Voted || f.Kind == fact.RefusedVote && core.Term(f.Term) > s.Term:
 		enter(f.Term, core.Candidate)
 		s.KnowsVote, s.Vote = true, n
-		text = fmt.Sprintf("%s stands for election in term %d.", name, f.Term)
+		text = fmt.Sprintf("%s starts an election in term %d.", name, f.Term)
 	}
 	if *s == before {
 		return ""
@@ -109,24 +109,24 @@ func (r *recorder) applyRoleFact(s *recording.State, name string, f *fact.Fact) 
 		if f.Term == 0 {
 			return fmt.Sprintf("%s starts for the first time.", name)
 		}
-		return fmt.Sprintf("%s reads its disk: it was in term %d.", name, f.Term)
+		return fmt.Sprintf("%s loads its state from disk, and is in term %d.", name, f.Term)
 	case fact.BecameFollower:
 		become(core.Follower)
 		return fmt.Sprintf("%s is a follower in term %d.", name, f.Term)
 	case fact.BecamePreCandidate:
 		become(core.PreCandidate)
-		return fmt.Sprintf("%s asks whether it could win an election.", name)
+		return fmt.Sprintf("%s starts a pre-vote, to find out whether it could win an election.", name)
 	case fact.BecameCandidate:
 		become(core.Candidate)
-		return fmt.Sprintf("%s stands for election in term %d.", name, f.Term)
+		return fmt.Sprintf("%s starts an election in term %d.", name, f.Term)
 	case fact.BecameLeader:
 		become(core.Leader)
 		s.KnowsLeader, s.Leader = true, r.nodeIDs[f.Member]
-		return fmt.Sprintf("%s wins term %d.", name, f.Term)
+		return fmt.Sprintf("%s wins the election for term %d.", name, f.Term)
 	case fact.StartedElection:
-		return fmt.Sprintf("%s has heard from no leader for an election timeout.", name)
+		return fmt.Sprintf("%s has not heard from a leader for an election timeout.", name)
 	case fact.LostQuorum:
-		return fmt.Sprintf("%s hears no majority and gives up leadership.", name)
+		return fmt.Sprintf("%s cannot reach a quorum and steps down.", name)
 	}
 	return ""
 }
@@ -152,19 +152,19 @@ func (r *recorder) applyVoteFact(s *recording.State, n core.NodeID, name string,
 		if own {
 			return fmt.Sprintf("%s votes for itself%s.", name, preVoteSuffix(f))
 		}
-		return fmt.Sprintf("%s gets the vote of %s%s.", name, peer.Name, preVoteSuffix(f))
+		return fmt.Sprintf("%s gets a vote from %s%s.", name, peer.Name, preVoteSuffix(f))
 	case fact.GotRefusal:
 		s.Refused |= history.NodeSet(1) << r.nodeIDs[f.Peer]
-		return fmt.Sprintf("%s hears that %s refuses its vote%s.", name, peer.Name, preVoteSuffix(f))
+		return fmt.Sprintf("%s learns that %s refuses to vote for it%s.", name, peer.Name, preVoteSuffix(f))
 	case fact.Voted:
 		if !f.PreVote {
 			s.KnowsVote, s.Vote = true, r.nodeIDs[f.Peer]
 		}
 		return fmt.Sprintf("%s votes for %s%s.", name, peer.Name, preVoteSuffix(f))
 	case fact.RefusedVote:
-		return fmt.Sprintf("%s refuses its vote to %s%s%s.", name, peer.Name, preVoteSuffix(f), r.RefusalReason(peer, r.Cluster.ByID[f.Member], f))
+		return fmt.Sprintf("%s refuses to vote for %s%s%s.", name, peer.Name, preVoteSuffix(f), r.RefusalReason(peer, r.Cluster.ByID[f.Member], f))
 	case fact.IgnoredVoteRequest:
-		return fmt.Sprintf("%s does not answer %s, because it hears a leader.", name, peer.Name)
+		return fmt.Sprintf("%s ignores the vote request from %s, because it still has a leader.", name, peer.Name)
 	}
 	return ""
 }
@@ -192,13 +192,13 @@ func (r *recorder) applyClusterFact(s *recording.State, name string, f *fact.Fac
 		return fmt.Sprintf("%s follows %s.", name, peer)
 	case fact.LostLeader:
 		s.KnowsLeader, s.Leader = true, 0
-		return fmt.Sprintf("%s has no leader any more.", name)
+		return fmt.Sprintf("%s no longer has a leader.", name)
 	case fact.HeardHigherTerm:
-		return fmt.Sprintf("%s hears of term %d from %s.", name, f.PeerTerm, peer)
+		return fmt.Sprintf("%s learns of term %d from %s.", name, f.PeerTerm, peer)
 	case fact.TransferStarted:
-		return fmt.Sprintf("%s hands over leadership to %s.", name, peer)
+		return fmt.Sprintf("%s transfers leadership to %s.", name, peer)
 	case fact.GotTimeoutNow:
-		return fmt.Sprintf("%s is told by %s to stand for election.", name, peer)
+		return fmt.Sprintf("%s is told by %s to start an election.", name, peer)
 	case fact.Published:
 		r.replaying[r.Cluster.ByID[f.Member]] = false
 	case fact.SwitchedConfig:
@@ -213,14 +213,14 @@ func (r *recorder) applyClusterFact(s *recording.State, name string, f *fact.Fac
 		return fmt.Sprintf("%s knows of %s.", name, english.CountInProse(len(f.Voters), "voter"))
 	case fact.RestoredSnapshot:
 		s.Last = toLogID(f.Last)
-		return fmt.Sprintf("%s installs a full copy of the data.", name)
+		return fmt.Sprintf("%s installs a snapshot.", name)
 	case fact.SlowDisk:
 		s.DiskHangs = false
-		return fmt.Sprintf("The write to the disk of %s is done, after %s.", name, wording.FormatDuration(f.Took))
+		return fmt.Sprintf("The disk write on %s finishes after %s.", name, wording.FormatDuration(f.Took))
 	case fact.LateHeartbeat:
 		if s.Paused {
 			s.Paused = false
-			return fmt.Sprintf("%s goes on.", name)
+			return fmt.Sprintf("%s resumes.", name)
 		}
 	case fact.FailedRequest, fact.FailedRead, fact.FailedWrite:
 		text := fmt.Sprintf("A %s through %s fails", wording.RequestNoun([]*fact.Fact{f}), name)
@@ -231,7 +231,7 @@ func (r *recorder) applyClusterFact(s *recording.State, name string, f *fact.Fac
 	case fact.PeerInactive:
 		return fmt.Sprintf("%s can no longer reach %s.", name, peer)
 	case fact.Signal:
-		return fmt.Sprintf("%s is told to stop.", name)
+		return fmt.Sprintf("%s receives a stop signal.", name)
 	}
 	return ""
 }

@@ -30,11 +30,11 @@ func (v *Voice) RefusalReason(candidate, voter *analysis.Member, f *fact.Fact) s
 	}
 	switch {
 	case f.Last.Term == f.PeerLast.Term && f.Last.Index > f.PeerLast.Index:
-		return fmt.Sprintf(", because the log of %s ended at entry %d and that of %s at entry %d", candidate.Name, f.PeerLast.Index, voter.Name, f.Last.Index)
+		return fmt.Sprintf(", because %s's Raft log ended at entry %d, while %s's ended at entry %d", candidate.Name, f.PeerLast.Index, voter.Name, f.Last.Index)
 	case f.Last.Newer(f.PeerLast):
-		return fmt.Sprintf(", because the last entry of %s was from term %d and that of %s from term %d", candidate.Name, f.PeerLast.Term, voter.Name, f.Last.Term)
+		return fmt.Sprintf(", because %s's last Raft entry was from term %d, while %s's was from term %d", candidate.Name, f.PeerLast.Term, voter.Name, f.Last.Term)
 	case f.Other != 0 && f.Other != candidate.ID && v.Cluster.ByID[f.Other] != nil:
-		return fmt.Sprintf(", because the vote of term %d had gone to %s", f.Term, v.Cluster.ByID[f.Other].Name)
+		return fmt.Sprintf(", because the vote in term %d had already gone to %s", f.Term, v.Cluster.ByID[f.Other].Name)
 	}
 	return ""
 }
@@ -42,7 +42,7 @@ func (v *Voice) RefusalReason(candidate, voter *analysis.Member, f *fact.Fact) s
 // RolePhrase returns "led" or "followed NAME" for a fact that FirstLeaderFact returned.
 func (v *Voice) RolePhrase(f *fact.Fact) string {
 	if f.Kind == fact.BecameLeader || f.Peer == f.Member {
-		return "led"
+		return "was the leader"
 	}
 	return "followed " + v.Cluster.ByID[f.Peer].Name
 }
@@ -52,7 +52,7 @@ func (v *Voice) RolePhrase(f *fact.Fact) string {
 func MissingNoun(g *analysis.LeaderGap) string {
 	switch g.Cause {
 	case analysis.CauseNoQuorum:
-		return "majority"
+		return "quorum"
 	case analysis.CauseDisk, analysis.CausePause:
 		return "working leader"
 	}

@@ -35,7 +35,7 @@ func TestReportShowsTheLinesOfASentence(t *testing.T) {
 	require.NotEmpty(t, scenetest.TextsOf(s, "incident"))
 	require.Empty(t, scenetest.TextsOf(s, "quotes"))
 	for i, p := range m.LogView.Report() {
-		if p.Kind == recording.Sentence && strings.Contains(p.Text, "won term 3") {
+		if p.Kind == recording.Sentence && strings.Contains(p.Text, "won the election for term 3") {
 			require.NoError(t, m.Update(app.Act{ID: action.ShowEvidence, Arg: strconv.Itoa(i + 1)}))
 		}
 	}
