@@ -3,8 +3,9 @@ package app
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
-	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,24 +13,103 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/tools/suite"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/dispatch"
 	"glassraft/web"
 )
 
-// caches are the parts of the model that may keep data of undone events: a saver, and the
-// player's index of its events.
-var caches = regexp.MustCompile(`saver:\S+|order:map\[[^]]*\]`)
+// notCompared lists the fields that a rollback need not restore, by their type and name, with the reason.
+var notCompared = map[string]string{
+	"autosave.Model.saver":        "a cache, which OnRollback discards if it is stale",
+	"player.Model.order":          "a cache of the positions of events",
+	"session.caption.moments":     "a cache, which checks itself against the history",
+	"session.runState.violations": "a cache, which checks itself against the history",
+	"script.Runner.frames":        "a cache of the latest frame",
+	"viewer.Model.cache":          "a cache, which checks itself against the history",
+	"course.Model.index":          "an index of the questions, built on first use",
+}
 
-// printed returns everything that the model contains, including maps and slices, one part per line.
-func printed(m *Model) []string {
-	all := *m
-	all.Course.Lessons, all.Dispatcher = nil, dispatch.Model{} // Both are long, and their lists never change.
-	repeat := reflect.ValueOf(m.Dispatcher).FieldByName("last")
-	text := fmt.Sprintf("%+v\n%v\n%+v\n%+v\n%v of %d, %s", all, repeat, m.Session.Mode(), m.Dialogs.Current, m.Session.History().At(), m.Session.History().Len(), m.Trace())
-	return strings.Split(caches.ReplaceAllString(text, ""), "} ")
+// contents lists every value that the model refers to, by its path. It follows pointers, so it also notices a write through one.
+func contents(m *Model) map[string]string {
+	h := m.Session.History()
+	w := walker{values: map[string]string{"the run": fmt.Sprintf("%v of %d, %s", h.At(), h.Len(), m.Trace())}, seen: map[pointer]bool{}}
+	model := reflect.ValueOf(m).Elem()
+	for i := range model.NumField() { // The parts point to each other. Each is listed under its own name.
+		w.seen[pointer{model.Field(i).Addr().Type(), model.Field(i).Addr().Pointer()}] = true
+	}
+	w.walk("model", model)
+	return w.values
+}
+
+type walker struct {
+	values map[string]string
+	seen   map[pointer]bool
+}
+
+// pointer includes the type, because a struct has the same address as its first field.
+type pointer struct {
+	to      reflect.Type
+	address uintptr
+}
+
+func (w walker) walk(path string, v reflect.Value) {
+	switch v.Kind() {
+	case reflect.Func:
+		w.values[path] = fmt.Sprint(v.IsNil())
+	case reflect.Pointer:
+		p := pointer{v.Type(), v.Pointer()}
+		w.values[path] = fmt.Sprint(v.IsNil())
+		// A history keeps checkpoints of undone events, so contents compares its trace instead.
+		if !v.IsNil() && !w.seen[p] && v.Type() != reflect.TypeFor[*history.History]() {
+			w.seen[p] = true
+			w.walk(path+"*", v.Elem())
+		}
+	case reflect.Interface:
+		w.walk(path, v.Elem())
+	case reflect.Struct:
+		for i := range v.NumField() {
+			field := v.Type().Field(i)
+			isProtobufCache := !field.IsExported() && strings.HasPrefix(v.Type().String(), "raftpb.")
+			if !isProtobufCache && notCompared[v.Type().String()+"."+field.Name] == "" {
+				w.walk(path+"."+field.Name, v.Field(i))
+			}
+		}
+	case reflect.Slice, reflect.Array:
+		w.values[path] = fmt.Sprint(v.Len())
+		for i := range v.Len() {
+			w.walk(fmt.Sprintf("%s[%d]", path, i), v.Index(i))
+		}
+	case reflect.Map:
+		keys := v.MapKeys()
+		slices.SortFunc(keys, func(a, b reflect.Value) int { return strings.Compare(fmt.Sprint(a), fmt.Sprint(b)) })
+		for _, key := range keys {
+			w.walk(fmt.Sprintf("%s[%v]", path, key), v.MapIndex(key))
+		}
+	default:
+		w.values[path] = fmt.Sprint(v)
+	}
+}
+
+// differences returns the paths at which the contents of two models differ.
+func differences(a, b map[string]string) []string {
+	all := maps.Clone(a)
+	maps.Copy(all, b)
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(path string) bool { return a[path] == b[path] })
+}
+
+func TestAWriteThroughAPointerIsNoticed(t *testing.T) {
+	t.Parallel()
+	m, err := New(core.Defaults(), 3)
+	require.NoError(t, err)
+	require.NoError(t, m.Update(Act{ID: action.Next}))
+	was := contents(m)
+	require.Error(t, m.Atomically(func() error {
+		m.Session.Description().Headline += "!"
+		return errors.New("refused")
+	}))
+	require.Len(t, differences(was, contents(m)), 1)
 }
 
 func TestWhatIsRefusedChangesNothing(t *testing.T) {
@@ -48,9 +128,9 @@ func whatIsRefusedChangesNothing(t *rapid.T) {
 	require.NoError(t, m.Update(Act{"open-lesson", m.Course.Lessons[lesson].Name}))
 	for range 12 {
 		msg := someMessage(m).Draw(t, "message")
-		was := printed(m)
+		was := contents(m)
 		require.ErrorIs(t, m.Atomically(func() error { _ = m.route(msg); return late }), late)
-		require.Equal(t, was, printed(m))
+		require.Empty(t, differences(was, contents(m)))
 		_ = m.Update(msg)
 	}
 }
