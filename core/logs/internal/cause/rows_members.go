@@ -45,7 +45,7 @@ var memberRows = []Row{
 		},
 		Says: "Members of two different clusters tried to talk to each other, but their cluster IDs did not match.",
 		Remedy: []Step{
-			{Text: "Find the member that has a different cluster ID. Run `etcdctl endpoint status -w json` against each member and compare `cluster_id`. Usually a member lost its data and bootstrapped a new cluster, or a member of an old cluster is still running. If you have just added the member, check that it was started with `--initial-cluster-state=existing`. Without that flag, it bootstraps a cluster of its own. Stop that member, keep its data directory, and run this report again with its log included.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Find the member that has a different cluster ID. Usually a member lost its data and bootstrapped a new cluster, or a member of an old cluster is still running."},
+			{Text: "Find the member that has a different cluster ID. Run `etcdctl endpoint status -w json` against each member and compare `cluster_id`. Usually a member lost its data and bootstrapped a new cluster, or a member of an old cluster is still running. If you have just added the member, check that it was started with `--initial-cluster-state=existing`. Without that flag, it bootstraps a cluster of its own. Stop the member that has the different ID, keep its data directory, and run this report again with its log included.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Find the member that has a different cluster ID. Usually a member lost its data and bootstrapped a new cluster, or a member of an old cluster is still running."},
 		},
 	},
 	{
