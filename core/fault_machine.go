@@ -87,7 +87,7 @@ func (n *Node) applyToMachine(e LogEntry) (response Response, skippedBy uint64, 
 		if kv, isKV := n.machine.(*fsm.KV); isKV {
 			response, skippedBy, err = kv.ApplyOrSkip(n.applyIndex(e.ID.Index), e.Data)
 		} else {
-			response, err = n.machine.Apply(n.applyIndex(e.ID.Index), copyFor(n.machine, e.Data))
+			response, err = n.machine.Apply(n.applyIndex(e.ID.Index), defensiveCopy(n.machine, e.Data))
 		}
 		return err
 	})
@@ -98,8 +98,8 @@ func (n *Node) applyToMachine(e LogEntry) (response Response, skippedBy uint64, 
 	panic(failure)
 }
 
-// copyFor copies bytes that go to or come from a user's machine, which may change them while the log or a message still holds them.
-func copyFor(machine fsm.StateMachine, data []byte) []byte {
+// defensiveCopy copies bytes that go to or come from a user's machine, which may change them while the log or a message still holds them.
+func defensiveCopy(machine fsm.StateMachine, data []byte) []byte {
 	if _, isKV := machine.(*fsm.KV); isKV {
 		return data
 	}
@@ -124,7 +124,7 @@ func (n *Node) readMachine(key string) (Response, *MachineFailure) {
 // restoreMachine loads a leader's snapshot into the state machine. If the machine fails, the node
 // goes down, as in applyToMachine.
 func (n *Node) restoreMachine(snap *raftpb.Snapshot) {
-	failure := callMachine(func() error { return n.machine.Restore(copyFor(n.machine, snap.GetData())) })
+	failure := callMachine(func() error { return n.machine.Restore(defensiveCopy(n.machine, snap.GetData())) })
 	if failure == nil {
 		return
 	}
@@ -138,7 +138,7 @@ func (n *Node) restoreMachine(snap *raftpb.Snapshot) {
 // is a *MachineFailure.
 func (n *Node) machineFromSnapshot(snapshot []byte, index Index) (fsm.StateMachine, error) {
 	machine := n.config.Machine()
-	failure := callMachine(func() error { return machine.Restore(copyFor(machine, snapshot)) })
+	failure := callMachine(func() error { return machine.Restore(defensiveCopy(machine, snapshot)) })
 	if failure == nil {
 		return machine, nil
 	}
@@ -157,7 +157,7 @@ func (n *Node) snapshotMachine(machine fsm.StateMachine, index Index) (data []by
 		return err
 	})
 	if failure == nil || errors.Is(err, raft.ErrSnapshotTemporarilyUnavailable) {
-		return copyFor(machine, data), err
+		return defensiveCopy(machine, data), err
 	}
 	failure.Node, failure.Method, failure.Entry = n.id, MachineSnapshot, n.logIDAt(index)
 	return nil, failure

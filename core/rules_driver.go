@@ -50,7 +50,7 @@ func (n *Node) stepRaft(m *raftpb.Message) error {
 		return n.rn.Step(m)
 	}
 	leads := n.state.Role == Leader
-	heeded := Term(m.GetTerm()) > n.state.Term || Term(m.GetTerm()) == n.state.Term && !leads // if m is from a leader
+	termAccepted := Term(m.GetTerm()) > n.state.Term || Term(m.GetTerm()) == n.state.Term && !leads // if m is from a leader
 	switch kind := m.GetType(); {
 	case kind == raftpb.MsgVote, kind == raftpb.MsgPreVote:
 		return n.stepVoteRequest(m)
@@ -58,9 +58,9 @@ func (n *Node) stepRaft(m *raftpb.Message) error {
 		return n.stepRead(m)
 	case kind == raftpb.MsgProp && leads:
 		return n.stepProposal(m)
-	case kind == raftpb.MsgApp && heeded:
+	case kind == raftpb.MsgApp && termAccepted:
 		m = n.prepareAppend(m)
-	case kind == raftpb.MsgHeartbeat && heeded:
+	case kind == raftpb.MsgHeartbeat && termAccepted:
 		m = n.prepareHeartbeat(m)
 	}
 	return n.rn.Step(m)
@@ -88,20 +88,20 @@ func (n *Node) stepVoteRequest(m *raftpb.Message) error {
 		m = cloneMessage(m)
 		m.Index, m.LogTerm = &index, &lastTerm
 	}
-	again := grants && !canVote
-	if again {
+	secondVote := grants && !canVote
+	if secondVote {
 		n.internals.SetVote(raft.None, raft.None)
 	}
-	unsent := n.internals.UnsentMessages()
+	unsentBefore := n.internals.UnsentMessages()
 	err := n.rn.Step(m)
-	if again {
+	if secondVote {
 		if m.GetType() == raftpb.MsgVote {
 			s.Vote = NodeID(m.GetFrom())
 		}
 		n.internals.SetVote(uint64(s.Vote), uint64(s.Leader))
 		n.emit(RuleIgnored{Node: n.id, Rule: RuleOneVote})
 	}
-	if grants != upToDate && n.internals.UnsentMessages() > unsent { // with CheckQuorum, raft may not answer at all
+	if grants != upToDate && n.internals.UnsentMessages() > unsentBefore { // with CheckQuorum, raft may not answer at all
 		n.emit(RuleIgnored{Node: n.id, Rule: logRule})
 	}
 	return err
@@ -135,9 +135,9 @@ func (n *Node) prepareAppend(m *raftpb.Message) *raftpb.Message {
 	return m
 }
 
-// outgoing returns the message that goes to the network. Without RuleCommitWithinMatch, a heartbeat carries the leader's whole
+// prepareOutgoing returns the message that goes to the network. Without RuleCommitWithinMatch, a heartbeat carries the leader's whole
 // commit index. Its RejectHint, which raft does not use in a heartbeat, says by how much that exceeds what the rule allows.
-func (n *Node) outgoing(m *raftpb.Message) *raftpb.Message {
+func (n *Node) prepareOutgoing(m *raftpb.Message) *raftpb.Message {
 	if !n.lacks(RuleCommitWithinMatch) || m.GetType() != raftpb.MsgHeartbeat {
 		return m
 	}
@@ -182,11 +182,11 @@ func (n *Node) skipsReadMajority() bool {
 // entry as its own.
 func (n *Node) stepRead(m *raftpb.Message) error {
 	committedTerm := n.internals.Term(uint64(n.state.Commit))
-	early := Term(committedTerm) != n.state.Term
-	if n.internals.Tracker().IsSingleton() || early && !n.lacks(RuleReadAfterCommit) {
+	beforeFirstCommit := Term(committedTerm) != n.state.Term
+	if n.internals.Tracker().IsSingleton() || beforeFirstCommit && !n.lacks(RuleReadAfterCommit) {
 		return n.rn.Step(m)
 	}
-	if early {
+	if beforeFirstCommit {
 		n.emit(RuleIgnored{Node: n.id, Rule: RuleReadAfterCommit, Index: n.state.Commit})
 		restore := n.internals.PretendTerm(committedTerm)
 		defer restore()
