@@ -8,10 +8,9 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// This file implements the deliberate bugs of breaks.go. The driver calls these functions
-// wherever a bug can occur. Each behaves correctly unless its break is set; then it
-// misbehaves and emits ContractBroken. propagateMutation and recycleMessage are called only
-// if their break is set.
+// This file implements the deliberate bugs of breaks.go. The driver calls these functions wherever a bug can occur. A
+// function behaves correctly unless its break is set, in which case it misbehaves and emits ContractBroken. The
+// exceptions are propagateMutation and recycleMessage, whose caller tests for the break.
 
 // hasBreak reports whether the node's driver has this deliberate bug.
 func (n *Node) hasBreak(b Break) bool { return n.config.Options.Breaks.Has(b) }
@@ -19,7 +18,7 @@ func (n *Node) hasBreak(b Break) bool { return n.config.Options.Breaks.Has(b) }
 // reportBreak records that a deliberate bug has just taken effect.
 func (n *Node) reportBreak(b Break) { n.emit(ContractBroken{Node: n.id, Break: b}) }
 
-// disableBreaks disables the breaks of all drivers. It returns an error if the cluster already has nodes.
+// disableBreaks carries out a Mend event. It returns an error if the cluster already has nodes, or was already mended.
 func (c *Cluster) disableBreaks() error {
 	switch {
 	case len(c.nodes) > 0:
@@ -103,8 +102,9 @@ func (n *Node) appliedAtRestart(applied Index) (assumed, reported Index) {
 	return applied, applied
 }
 
-// handleStartPanic turns a panic of the library during a restart into an effect if the node has
-// breaks or lacks rules, because that panic is what users want to see. Otherwise it returns err.
+// handleStartPanic handles an error from a restart. If the library panicked, and the node has breaks or lacks rules,
+// the panic is the consequence that users want to see, so it emits NodePanicked and returns nil. Otherwise it returns
+// err.
 func (n *Node) handleStartPanic(err error) error {
 	var p startupPanicError
 	if o := n.config.Options; o == o.Mended() || !errors.As(err, &p) {
@@ -146,15 +146,16 @@ func (n *Node) initialMembership() Membership {
 	return n.config.Membership
 }
 
-// propagateMutation copies what the receiver's raft wrote into a delivered message to the
-// duplicates that are still in flight. This imitates a network whose duplicates share one
-// pointer. Each duplicate is replaced rather than modified, so that effects, frames and
-// clones that refer to it do not change. A duplicate that would be addressed to its own
-// sender is left alone, because it would look like a thread's response (Message.Local).
+// propagateMutation implements one half of BreakMessagesShared. stepped is the delivered message m after the receiver's
+// raft has stepped it. If raft modified it, the duplicates of m that are still in flight get the same modification, as
+// in a network whose duplicates share one pointer.
 //
-// The mutation alone violates no guarantee of Raft: a changed duplicate only goes to
-// another node (raft.stepFollower), or proposes an empty entry instead of a configuration
-// change (raft.stepLeader).
+// Each duplicate is replaced rather than modified, so that effects, frames and clones that refer to it do not change. A
+// duplicate that would now be addressed to its own sender is left alone, because it would look like a thread's response
+// (Message.Local).
+//
+// The mutation alone violates no safety property: a changed duplicate only goes to another node (raft.stepFollower), or
+// proposes an empty entry instead of a configuration change (raft.stepLeader).
 func (c *Cluster) propagateMutation(to *Node, m *Message, stepped *raftpb.Message) {
 	if m.To() == NodeID(stepped.GetTo()) && slices.Equal(m.Raft.GetEntries(), stepped.GetEntries()) {
 		return
@@ -175,11 +176,12 @@ func (c *Cluster) propagateMutation(to *Node, m *Message, stepped *raftpb.Messag
 	}
 }
 
-// recycleMessage resets a delivered message that raft still holds. Networks that keep their
-// messages in a pool do that as soon as Step has returned. Raft holds only reads and
-// messages to forward: it copies the entries of a proposal into its log (raft.appendEntry).
-// Duplicated messages are left alone, because such a network must not put one message into
-// its pool twice.
+// recycleMessage implements the other half of BreakMessagesShared. It clears a delivered message to which raft still
+// has a pointer, as a network does that returns its messages to a pool as soon as Step has returned.
+//
+// raft keeps such pointers only to reads and to messages that it will forward, because it copies the entries of a
+// proposal into its log (raft.appendEntry). Duplicated messages are left alone, because such a network must not put one
+// message into its pool twice.
 func (c *Cluster) recycleMessage(to *Node, m *Message, stepped *raftpb.Message, duplicated bool) {
 	if duplicated || !to.Up() || !to.internals.Retains(stepped) {
 		return

@@ -8,10 +8,10 @@ import (
 	"glassraft/fsm"
 )
 
-// Fingerprint identifies everything that a cluster has done since the start of the run,
-// so that a saved run can tell whether a later release still does the same. It covers
-// states, messages, disks, state machines, results and times. It omits log lines and
-// reasons, which may be reworded, and effects that later releases add.
+// Fingerprint is a hash of what a cluster has done since the start of the run. Replaying a saved run and comparing
+// fingerprints shows whether a later release still behaves the same. The hash covers states, messages, disks, state
+// machines, results and times. It omits log lines and reasons, which may be reworded, and effects that later releases
+// add.
 //
 // Saved runs contain fingerprints, so what Add mixes in must never change.
 type Fingerprint uint64

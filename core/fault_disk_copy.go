@@ -109,9 +109,9 @@ func (c *Cluster) findDiskCopy(e RestoreDisk) (DiskCopy, error) {
 
 // RestoreDisk replaces the node's disk with a copy, of this or another node's disk. The
 // node keeps its id, which is not on the disk. It returns ErrNodeUp if the node is up,
-// and ErrConfig if the node could not start from the copy because its state machine is
-// not on disk (Options.DurableMachine).
-// On a cluster's node, this bypasses the run and its checks: pass the event [RestoreDisk] to [Cluster.Do] instead.
+// and ErrConfig if the copy's log was compacted beyond its snapshot, unless the node has
+// Options.DurableMachine.
+// For a node of a cluster, don't call this method: pass the [RestoreDisk] event to [Cluster.Do].
 func (n *Node) RestoreDisk(d DiskCopy) error {
 	switch {
 	case n.rn != nil:

@@ -17,10 +17,10 @@ import (
 // that the survivor does not know to be committed, writes changes that remove all other
 // nodes, and treats those changes as committed.
 
-// ForceNewCluster makes a node that is down the only voter, with its own disk. It returns
+// ForceNewCluster rewrites the log of a node that is down, so that it becomes the only voter. It returns
 // ErrNodeUp if the node is up, ErrDiskHangs if the disk hangs, and ErrNothingNew if the
 // node is already the only member.
-// On a cluster's node, this bypasses the run and its checks: pass the event [ForceNewCluster] to [Cluster.Do] instead.
+// For a node of a cluster, don't call this method: pass the [ForceNewCluster] event to [Cluster.Do].
 func (n *Node) ForceNewCluster() error {
 	switch {
 	case n.rn != nil:
@@ -94,9 +94,9 @@ func (n *Node) membershipAt(index Index) (Membership, error) {
 	return m, nil
 }
 
-// removalEntries returns the entries that leave the node as the only member. first is the id of
-// the first of these entries. Each removes one node, because several changes at once would need
-// a majority of the old voters.
+// removalEntries returns the configuration changes that leave the node as the only member, as entries whose ids start
+// at first. Nodes are removed one per entry, because removing several at once would enter a joint configuration, which
+// needs a majority of the old voters.
 func (n *Node) removalEntries(m Membership, first LogID) ([]*raftpb.Entry, error) {
 	var changes []ConfChange
 	if m.Joint() {

@@ -19,7 +19,7 @@ import (
 type MachineFailure struct {
 	Node    NodeID
 	Method  MachineMethod
-	Entry   LogID  // the entry passed to Apply; for other methods, the last one in the snapshot or the state
+	Entry   LogID  // the entry passed to Apply; for other methods, the last entry that the snapshot or machine includes
 	Request string // the request passed to Apply, or the key passed to Get
 	Reason  string // the text of the panic or the error
 	// Stack is the stack trace of a panic, down to the method; "" for an error. It is not
@@ -98,7 +98,8 @@ func (n *Node) applyToMachine(e LogEntry) (response Response, skippedBy uint64, 
 	panic(failure)
 }
 
-// defensiveCopy copies bytes that go to or come from a user's machine, which may change them while the log or a message still holds them.
+// defensiveCopy copies bytes that are passed to or returned by a state machine, because a user's machine might modify
+// them while the log or a message still refers to them. fsm.KV is trusted not to, so it needs no copy.
 func defensiveCopy(machine fsm.StateMachine, data []byte) []byte {
 	if _, isKV := machine.(*fsm.KV); isKV {
 		return data

@@ -2,17 +2,17 @@ package core
 
 // The limits of a run. Each is checked before anything changes.
 const (
-	// NodesMax is the maximum number of nodes. The page draws nodes in a circle, where more
-	// would be hard to tell apart.
+	// NodesMax is the maximum number of nodes. The web app draws nodes in a circle, where more would be hard to tell
+	// apart.
 	NodesMax = 25
 	// InFlightMax is the maximum number of messages in flight: a leader whose messages are
 	// never delivered must not fill the browser tab's memory. Duplicates that links make by
 	// themselves (Link.Duplicate) may exceed it.
 	InFlightMax = 10_000
-	// IndexStartMax keeps all indexes of a run within the integers that JavaScript
+	// IndexStartMax is the maximum AddNodes.Index. It keeps all indexes of a run within the integers that JavaScript
 	// represents exactly.
 	IndexStartMax = 1 << 50
-	// TickCountMax is the maximum Count of a Tick: 1000 seconds, which is longer than any timeout.
+	// TickCountMax is the maximum Count of a Tick: 1000 seconds with ticks of 1 ms, which is longer than any timeout.
 	TickCountMax = 1_000_000
 	// RequestBytesMax is the maximum size of a request. Requests are meant to be displayed,
 	// and 64 KiB is ample for that.
@@ -33,7 +33,7 @@ const (
 	TimeMax = 365 * 24 * 3600 * 1000 * Millisecond
 	// SpeedMin and SpeedMax bound the speeds of clocks and disks.
 	SpeedMin, SpeedMax Permille = 10, 10_000
-	// ClientsMax is the maximum number of simulated clients. The page shows every client,
+	// ClientsMax is the maximum number of simulated clients. The web app shows every client,
 	// and concurrent clients make the linearizability check expensive.
 	ClientsMax = 20
 	// OperationsMax limits ClientOptions.Operations, and AttemptsMax limits

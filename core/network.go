@@ -6,11 +6,11 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// Network transports the messages that a node sends. It must not change them. Raft writes to
-// some messages when it steps them, so these need a copy, which Node.Step makes.
+// Network transports the messages that a node sends. It must not change them. It need not copy them either, because
+// Node.Step copies the messages that raft would modify.
 //
-// from is the node that sends m. It may differ from m.From, which in a forwarded
-// MsgTransferLeader holds the transferee. handles are the requests in a forwarded proposal.
+// In Send, from is the node that sends m. It may differ from m.From, which in a forwarded MsgTransferLeader holds the
+// transferee. If m is a forwarded proposal, handles identifies the requests in it.
 type Network interface {
 	Send(from NodeID, m *raftpb.Message, handles []HandleID)
 }

@@ -14,7 +14,7 @@ func (c *Cluster) setDistance(e SetDistance) error {
 		return refusal(ErrNothingNew, "{node} is in that data centre already", e.Node)
 	}
 	c.network.far[e.Node] = e.Far
-	for _, peer := range c.nodes { // As after SetLink, new messages don't queue behind those that take the longer way.
+	for _, peer := range c.nodes { // As after SetLink, let new messages overtake the slower ones that are in flight.
 		if c.IsFar(peer.id) == e.Far {
 			c.network.links[e.Node-1][peer.id].lastDue = 0
 			c.network.links[peer.id-1][e.Node].lastDue = 0

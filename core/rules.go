@@ -8,9 +8,10 @@ import (
 	"glassraft/core/say"
 )
 
-// Rule is a rule of Raft that can be switched off, to show what it is for. The library is unchanged: the driver shows it
-// other values than the real ones, so that it decides as if it lacked the rule. A node lacks only the rules that
-// Options.Without names, and emits RuleIgnored whenever that changes a decision. rules_driver.go describes each switch.
+// Rule is a rule of Raft that can be switched off, to show what it is for. The library's code is unchanged: the driver
+// alters messages or raft's fields, so that raft decides as it would without the rule. A node lacks only the rules in
+// its Options.Without, and emits RuleIgnored whenever that changes a decision. [Rule.Says] states each rule, and
+// rules_driver.go explains how it is switched off.
 type Rule uint8
 
 const (
@@ -213,7 +214,7 @@ func ruleNames() string {
 	return noRulesText + ", or with commas between them " + strings.Join(everyRule.names(), ", ")
 }
 
-// validate returns ErrConfig if the set has a member that is no rule.
+// validate returns ErrConfig if the set has a bit that stands for no rule.
 func (s Rules) validate() error {
 	if s > everyRule {
 		return ArgumentError{"without", fmt.Errorf("%w: rules %#x (legal: 0 to %#x)", ErrConfig, uint32(s), uint32(everyRule))}

@@ -7,50 +7,55 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// This file switches off the rules of rules.go. Each switch works out what the library would decide. Only if it would decide
-// otherwise without the rule does the switch change a message or a field of raft, and emit RuleIgnored.
+// This file switches off the rules of rules.go. The code that switches off one rule is called a switch. A switch first
+// works out what the library will decide. If the decision would be different without the rule, the switch falsifies a
+// message or a field of raft to get that decision, and emits RuleIgnored.
 //
-// These are the switches, by their names in a script:
+// These are the switches, by the rules' names in scripts:
 //
-//   - one-vote hides the node's vote and leader during Step.
-//   - vote-log-check puts the voter's last index and term into the request, and last-term-first only its last term.
-//   - own-term-commit raises the leader's commit index to what a majority has.
-//   - consistency-check puts the follower's own term for the previous entry into the request.
-//   - conflict-only-cut cuts the log after the request's last entry, before Step.
-//   - commit-within-match sends the leader's whole commit index, which the follower limits to its last entry.
+//   - one-vote clears the node's vote and leader during Step.
+//   - vote-log-check replaces the last index and term in a vote request with the voter's own. last-term-first replaces
+//     only the term.
+//   - own-term-commit raises the leader's commit index to the last entry that a majority has.
+//   - consistency-check replaces the LogTerm of a MsgApp with the term that the follower has at that index.
+//   - conflict-only-cut truncates the follower's log after the last entry of a MsgApp, before Step.
+//   - commit-within-match puts the leader's full commit index into heartbeats, instead of capping it at the follower's
+//     match index. The follower caps it at its own last index.
 //   - read-majority sets the leader's read option to lease-based.
-//   - read-after-commit shows the leader the term of its last committed entry as its own.
-//   - one-change hides the pending change during Step.
-//   - majority-vote fills in the missing votes.
+//   - read-after-commit sets the leader's term to that of its last committed entry during Step, so that raft believes
+//     that it has committed an entry in its term.
+//   - one-change clears raft's pendingConfIndex during Step.
+//   - majority-vote records the missing votes as granted.
 //
-// The library's log lines show those values. A switch differs from a library without the rule in these ways:
+// The library's log lines show the falsified values. A switch differs from a library that really lacks the rule in
+// these ways:
 //
-//   - own-term-commit: The leader doesn't announce such a commit. Followers hear of it with its next append request or heartbeat.
-//     An old entry only reaches a follower without the leader's new one if messages are small, so a script needs
-//     max-size-per-msg=0.
-//   - consistency-check: A follower still refuses a request that would leave a gap in its log.
-//   - conflict-only-cut: An empty request cuts nothing, nor does one that starts below the follower's commit index. The follower
-//     writes the last entry that it keeps again, which cuts the log on its disk.
-//   - commit-within-match: Leader and follower must both lack the rule. The heartbeat's unused RejectHint says by how much its
-//     commit index is too high, so that a follower with the rule takes the right one. The leader doesn't know what it has
-//     announced, so it sends some needless empty append requests. An append request still commits no further than its own last
-//     entry.
+//   - own-term-commit: The leader sends no message for such a commit. Followers learn of it from its next MsgApp or
+//     heartbeat. Also, a script needs max-size-per-msg=0 to show the bug. Otherwise an entry of an old term travels in
+//     the same message as the new leader's first entry.
+//   - consistency-check: A follower still rejects a MsgApp that would leave a gap in its log.
+//   - conflict-only-cut: A MsgApp truncates nothing if it is empty, or starts below the follower's commit index. To
+//     truncate the log on disk too, the follower rewrites the last entry that it keeps.
+//   - commit-within-match: The leader and the follower must both lack the rule. The heartbeat's otherwise unused
+//     RejectHint says by how much the commit index was raised, so that a follower that has the rule can undo that. The
+//     leader's raft doesn't know that the higher index was sent, so it sends some needless empty MsgApps. A MsgApp
+//     still commits no further than its own last entry.
 //   - read-majority: It changes nothing with read-only=lease-based.
 //   - one-change: A leader in a joint configuration still accepts no change except leaving it.
 //     disable-conf-change-validation=true removes that check as well.
-//   - majority-vote: A candidate still gives up when a majority has refused. It needs at least one vote, so among three nodes its
-//     own is enough. Commits and reads still need a majority.
+//   - majority-vote: A candidate still gives up when a majority has refused. It needs at least one vote, so among three
+//     nodes its own is enough. Commits and reads still need a majority.
 
 // lacks reports whether a rule is switched off on this node.
 func (n *Node) lacks(r Rule) bool { return n.config.Options.Without.Has(r) }
 
-// stepRaft passes a message to raft, which decides about it without the rules that are switched off.
+// stepRaft passes a message to raft, through the switches of the rules that the node lacks.
 func (n *Node) stepRaft(m *raftpb.Message) error {
 	if n.config.Options.Without == 0 && commitExcess(m) == 0 {
 		return n.rn.Step(m)
 	}
 	leads := n.state.Role == Leader
-	termAccepted := Term(m.GetTerm()) > n.state.Term || Term(m.GetTerm()) == n.state.Term && !leads // if m is from a leader
+	termAccepted := Term(m.GetTerm()) > n.state.Term || Term(m.GetTerm()) == n.state.Term && !leads // for MsgApp and MsgHeartbeat
 	switch kind := m.GetType(); {
 	case kind == raftpb.MsgVote, kind == raftpb.MsgPreVote:
 		return n.stepVoteRequest(m)
@@ -66,8 +71,9 @@ func (n *Node) stepRaft(m *raftpb.Message) error {
 	return n.rn.Step(m)
 }
 
-// stepVoteRequest switches off RuleOneVote by hiding the node's vote and leader. It switches off RuleVoteLogCheck and
-// RuleLastTermFirst by putting values of the node's own last entry into the request.
+// stepVoteRequest passes a MsgVote or MsgPreVote to raft. It switches off RuleOneVote by clearing the node's vote and
+// leader during Step. It switches off RuleVoteLogCheck and RuleLastTermFirst by copying the term of the node's own last
+// entry into the request, and for RuleVoteLogCheck its index too.
 func (n *Node) stepVoteRequest(m *raftpb.Message) error {
 	s, last := n.state, n.internals.LastIndex()
 	lastTerm := n.internals.Term(last)
@@ -107,8 +113,9 @@ func (n *Node) stepVoteRequest(m *raftpb.Message) error {
 	return err
 }
 
-// prepareAppend returns the append request that raft gets. It switches off RuleConsistencyCheck by putting the term of the
-// node's own entry into the request, and RuleConflictOnlyCut by cutting the log before raft sees the request.
+// prepareAppend returns the MsgApp to pass to raft in place of m. It switches off RuleConsistencyCheck by setting
+// LogTerm to the term of the node's own entry, and RuleConflictOnlyCut by truncating the log before raft sees the
+// message.
 func (n *Node) prepareAppend(m *raftpb.Message) *raftpb.Message {
 	previous, last := m.GetIndex(), n.internals.LastIndex()
 	if Index(previous) < n.state.Commit || previous > last {
@@ -135,8 +142,9 @@ func (n *Node) prepareAppend(m *raftpb.Message) *raftpb.Message {
 	return m
 }
 
-// prepareOutgoing returns the message that goes to the network. Without RuleCommitWithinMatch, a heartbeat carries the leader's whole
-// commit index. Its RejectHint, which raft does not use in a heartbeat, says by how much that exceeds what the rule allows.
+// prepareOutgoing returns the message to send in place of m. If the node lacks RuleCommitWithinMatch, it raises the
+// commit index in a heartbeat to the leader's own. It stores the increase in RejectHint, which raft does not use in a
+// heartbeat.
 func (n *Node) prepareOutgoing(m *raftpb.Message) *raftpb.Message {
 	if !n.lacks(RuleCommitWithinMatch) || m.GetType() != raftpb.MsgHeartbeat {
 		return m
@@ -148,7 +156,7 @@ func (n *Node) prepareOutgoing(m *raftpb.Message) *raftpb.Message {
 	return m
 }
 
-// commitExcess returns by how much outgoing has raised the commit index in a heartbeat; 0 for any other message.
+// commitExcess returns by how much prepareOutgoing has raised the commit index in a heartbeat; 0 for any other message.
 func commitExcess(m *raftpb.Message) uint64 {
 	if m.GetType() != raftpb.MsgHeartbeat {
 		return 0
@@ -156,8 +164,9 @@ func commitExcess(m *raftpb.Message) uint64 {
 	return m.GetRejectHint()
 }
 
-// prepareHeartbeat returns the heartbeat that raft gets. A follower without RuleCommitWithinMatch takes a raised commit index,
-// up to the end of its log. Any other follower takes only what the rule allows.
+// prepareHeartbeat returns the heartbeat to pass to raft in place of m. If the leader raised the commit index, a
+// follower that lacks RuleCommitWithinMatch accepts it, up to the end of its log. Any other follower undoes the
+// increase.
 func (n *Node) prepareHeartbeat(m *raftpb.Message) *raftpb.Message {
 	if commitExcess(m) == 0 {
 		return m
@@ -173,13 +182,14 @@ func (n *Node) prepareHeartbeat(m *raftpb.Message) *raftpb.Message {
 	return m
 }
 
-// skipsReadMajority reports whether the node lacks RuleReadMajority. With lease-based reads, it would not ask a majority anyway.
+// skipsReadMajority reports whether the node lacks RuleReadMajority and that makes a difference. With lease-based
+// reads, a leader does not ask a majority anyway.
 func (n *Node) skipsReadMajority() bool {
 	return n.lacks(RuleReadMajority) && !n.config.Options.LeaseReads
 }
 
-// stepRead passes a read to a leader. It switches off RuleReadAfterCommit by showing the leader the term of its last committed
-// entry as its own.
+// stepRead passes a read to a leader. It switches off RuleReadAfterCommit by setting the leader's term to that of its
+// last committed entry during Step.
 func (n *Node) stepRead(m *raftpb.Message) error {
 	committedTerm := n.internals.Term(uint64(n.state.Commit))
 	beforeFirstCommit := Term(committedTerm) != n.state.Term
@@ -214,7 +224,8 @@ func (n *Node) stepProposal(m *raftpb.Message) error {
 	return nil
 }
 
-// ignoreRulesAfterInput switches off the rules whose decisions depend on no single message. It runs after every input.
+// ignoreRulesAfterInput runs the switches that aren't tied to a particular message: those of RuleMajorityVote,
+// RuleOwnTermCommit and RuleReadMajority. It runs after every input.
 func (n *Node) ignoreRulesAfterInput() {
 	defer func() {
 		if r := recover(); r != nil {
@@ -235,17 +246,18 @@ func (n *Node) ignoreRulesAfterInput() {
 		}
 	}
 	if n.skipsReadMajority() {
-		n.internals.SetLeaseReads(leads) // a follower with lease-based reads would refuse ForgetLeader
+		n.internals.SetLeaseReads(leads) // only on a leader: a follower with lease-based reads ignores ForgetLeader
 		held := n.internals.HeldReads()
-		if leads && held < n.heldReads {
+		if leads && held < n.heldReads { // raft has served the reads that waited for its first commit
 			n.emit(RuleIgnored{Node: n.id, Rule: RuleReadMajority, Index: Index(commit)})
 		}
 		n.heldReads = held
 	}
 }
 
-// winWithMinority switches off RuleMajorityVote. If a candidate or pre-candidate is at most one vote short in each list of
-// voters, it fills in the other votes, and repeats the node's own vote to make raft count again.
+// winWithMinority switches off RuleMajorityVote. If a candidate or pre-candidate is at most one vote short of a
+// majority (of both voter sets, in a joint configuration), it records all votes as granted. It then steps the node's
+// own vote again, so that raft recounts.
 func (n *Node) winWithMinority() {
 	role, term, _, _, _ := n.internals.Status()
 	tracker, id, kind := n.internals.Tracker(), uint64(n.id), raftpb.MsgVoteResp

@@ -24,7 +24,8 @@ type (
 	Response = fsm.Response
 )
 
-// Packages memstore and fsm can't import say, so these are their words for the catalogue: the name of node 0, and plain responses.
+// This declaration adds four texts of memstore and fsm to the translation catalogue, because those packages can't
+// import say. They are the name of node 0, and three responses of a state machine.
 const _, _, _, _ say.Text = "none", "no response", "ok", "not found"
 
 // Time is the virtual time since the start of the run, in microseconds.
@@ -106,7 +107,7 @@ func (m Membership) String() string {
 
 // HardState is what a node writes to disk besides its log (raftpb.HardState).
 type HardState struct {
-	Vote   Vote
+	Vote   Vote // the current term, and the node that got the vote in it
 	Commit Index
 }
 

@@ -163,7 +163,7 @@ type ConfChange struct {
 	// "leave the joint configuration".
 	Changes string
 	V1      bool
-	Node    BasicNode // the node's metadata, stored in the Context field of raft's message
+	Node    BasicNode // the node's metadata, stored in the change's Context field
 }
 
 // Raft returns the change in the library's type. It returns ErrMalformed if the
