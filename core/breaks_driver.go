@@ -177,7 +177,7 @@ func (c *Cluster) propagateMutation(to *Node, m *Message, stepped *raftpb.Messag
 }
 
 // recycleMessage implements the other half of BreakMessagesShared. It clears a delivered message to which raft still
-// has a pointer, as a network does that returns its messages to a pool as soon as Step has returned.
+// has a pointer. This imitates a network that puts its messages back into a pool as soon as Step has returned.
 //
 // raft keeps such pointers only to reads and to messages that it will forward, because it copies the entries of a
 // proposal into its log (raft.appendEntry). Duplicated messages are left alone, because such a network must not put one

@@ -283,5 +283,5 @@ func (n *Node) winWithMinority() {
 	}
 	n.emit(RuleIgnored{Node: n.id, Rule: RuleMajorityVote, Votes: votes})
 	n.internals.GrantAllVotes()
-	_ = n.rn.Step(&raftpb.Message{Type: &kind, From: &id, To: &id, Term: &term}) // raft refuses no response from a member
+	_ = n.rn.Step(&raftpb.Message{Type: &kind, From: &id, To: &id, Term: &term}) // can't fail: the node is a member
 }
