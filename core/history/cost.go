@@ -8,17 +8,17 @@ import (
 	"glassraft/fsm"
 )
 
-// The cost of a history is a deterministic estimate of the time and memory that its events took, including replays. Unlike Work,
-// it tells cheap events from costly ones, so that package script can refuse a saved run before it exhausts the memory.
-// One unit stands for about a byte of data, or a look at one element of a queue.
+// The cost of a history is a deterministic estimate of the time and memory that its events took, including replays.
+// Unlike Work, it distinguishes cheap events from expensive ones, so that package script can reject a saved run before
+// loading it exhausts the memory. One unit is roughly one byte of data, or one visit to an element of a queue.
 const (
 	effectCost   = 100
 	entryCost    = 20     // for an entry that is written or applied, or a link that is cut
-	unsentCost   = 2000   // for copying a message that waits for a Ready
-	branchCost   = 20     // for comparing an event with the first of a branch
+	unsentCost   = 2000   // for copying a message that raft has queued for its next Ready
+	branchCost   = 20     // for each comparison in findChild
 	keyCost      = 500    // for copying a key of a state machine
 	memberCost   = 1000   // for each member that a restarted raft adds to its configuration
-	lostDiskCost = 20_000 // observers copy their list of all lost disks
+	lostDiskCost = 20_000 // for a wiped or restored disk, which makes observers copy their list of such disks
 )
 
 func init() {
@@ -76,7 +76,8 @@ func (h *History) costOfData(fx core.Effect) int {
 	return 0
 }
 
-// costOfAppend returns the cost of copying the value that an entry appends to, if it does.
+// costOfAppend returns the cost of copying the key's value if the applied entry is an fsm.Append command, and otherwise
+// 0.
 func (h *History) costOfAppend(fx core.Applied) int {
 	const bytesPerUnit = 8 // the copy replaces the old value, so it only takes time
 	kv, isKV := h.cluster.Nodes()[fx.Node-1].Machine().(*fsm.KV)

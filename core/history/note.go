@@ -2,13 +2,14 @@ package history
 
 import "glassraft/core"
 
-// Annotated is an observer for New that makes the history keep a note of the caller's with each event. History.Observer
-// returns the Observer inside it.
+// Annotated wraps an observer so that you can attach a value of your own, a note, to each event. Return an Annotated
+// from the newObserver function that you pass to New, and read the notes with History.Note. History.Observer returns
+// the wrapped Observer.
 type Annotated struct {
 	core.Observer
 
-	// Annotate returns the note for the current event, when that is first done. message is the one that the event was about, or
-	// nil. It must not move the history.
+	// Annotate returns the note for the current event. It is called once for each new event, and not again in replays.
+	// message is the message that the event acted on, or nil. Annotate must not change the history's position.
 	Annotate func(h *History, message *core.Message) any
 }
 
