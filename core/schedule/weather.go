@@ -16,7 +16,7 @@ const (
 	Calm  Hostility = iota // no faults
 	Lossy                  // messages are lost, duplicated, delayed and reordered
 	Rough                  // as Lossy, and nodes crash and links are cut
-	Cruel                  // as Rough, but more of everything, with torn writes, pauses, wrong clocks, slow disks and power cuts
+	Cruel                  // as Rough, but more of everything, with torn writes, pauses, clock drift, slow disks and power cuts
 )
 
 // Translators: how hostile the network and the machines are, from least to most.
@@ -37,27 +37,26 @@ func ParseHostility(s string) (Hostility, error) {
 	return 0, fmt.Errorf("%w: hostility %q (legal: %s)", core.ErrMalformed, s, strings.Join(hostilityNames[:], ", "))
 }
 
-// Weather is deterministic fault injection. At each moment it determines which nodes are
-// up, which links are cut, and so on, and the schedule then changes the cluster to match,
-// one event at a time. This depends only on the seed and the virtual time. So the weather
-// has no state, and all branches of a run have the same weather.
+// Weather is deterministic fault injection. For each moment, it prescribes which nodes are up, which links are cut, and
+// so on. Options.Next then changes the cluster to match, one event at a time. The prescription depends only on the seed
+// and the virtual time, so the weather has no state, and all branches of a run have the same weather.
 //
-// Before the time in the field Until, there are faults, and the cluster must stay safe.
-// From then on everything that the weather can break is repaired and stays so, and the
-// cluster must also make progress. Calm weather changes nothing, neither before Until nor
-// after.
+// Faults occur before the time Until, and the cluster must stay safe despite them. From then on, everything that this
+// weather can break is repaired and stays repaired, so the cluster must also make progress. Calm weather neither breaks
+// nor repairs anything.
 //
-// Rough and cruel weather override what the user does: if the user crashes a node
-// that should be up, it restarts. The same goes for cuts, pauses and speeds.
-// Settings of a single link and held messages stay as they are.
+// Rough and cruel weather override what the user does: if the user crashes a node that should be up, the node is
+// restarted. The same goes for cut links, pauses, and clock and disk speeds. The weather doesn't release held messages.
+// It leaves the settings of individual links alone, except when it changes the default link settings, which resets
+// every link.
 type Weather struct {
 	Hostility Hostility
 	Seed      uint64    // seeds the faults; everything else depends on the cluster's seed
 	Until     core.Time // the virtual time at which the faults end
 }
 
-// faultInterval is the length of the intervals in which the weather is constant. It is about as
-// long as an election, so that faults happen before, during and after one.
+// faultInterval is the weather's time step: the weather is constant within each interval. An interval is about as long
+// as an election, so that faults happen before, during and after elections.
 const faultInterval = 200 * core.Millisecond
 
 // lookaheadMax limits how many intervals nextChange looks ahead.
@@ -79,9 +78,8 @@ const (
 	nodePaused
 )
 
-// linkSettings returns the settings of all links: base, with the weather's message faults added. In
-// lossy weather these faults are rarely noticeable; in cruel weather hardly any election succeeds
-// at once.
+// linkSettings returns the settings for all links: base, with the weather's message faults added. In lossy weather
+// these faults are rarely noticeable; in cruel weather hardly any election succeeds at the first attempt.
 func (w Weather) linkSettings(base core.Link) core.Link {
 	const percent = 10 // in core.Permille
 	l := base
@@ -102,7 +100,8 @@ func raiseFaultRates(l *core.Link, loss, duplicate, reorder core.Permille) {
 	l.Loss, l.Duplicate, l.Reorder = max(l.Loss, loss), max(l.Duplicate, duplicate), max(l.Reorder, reorder)
 }
 
-// These purposes keep the weather's random numbers independent of each other (see core.Draw).
+// These constants are the purpose arguments of core.Draw. Each random choice has its own, which keeps the choices
+// independent.
 const (
 	purposeNodeState uint64 = iota + 1
 	purposeCrashKind
@@ -118,9 +117,8 @@ func (w Weather) randomBelow(purpose, interval uint64, id core.NodeID, bound uin
 	return core.Draw(w.Seed, purpose, interval, uint64(id)) % bound
 }
 
-// These are the lengths of faults, in intervals. A partition lasts long enough for an
-// election on each side, a crash long enough for the node to fall behind, and a wrong speed
-// long enough to matter.
+// These are the durations of faults, in intervals. A partition lasts long enough for an election on each side, a crash
+// lasts long enough for the node to fall behind, and a changed clock or disk speed lasts long enough to have an effect.
 const (
 	partitionIntervals  = 4
 	crashIntervals      = 3
@@ -128,9 +126,9 @@ const (
 	speedIntervals      = 10
 )
 
-// partitionSide returns a node's side of the partition during an interval. Nodes on different sides
-// cannot communicate. Each node draws its own side, so there are majorities, minorities and
-// ties.
+// partitionSide returns a node's side of the partition during an interval. Nodes on different sides cannot communicate;
+// without a partition, all are on the side false. Each node's side is chosen independently, so both even and uneven
+// splits occur.
 func (w Weather) partitionSide(interval uint64, id core.NodeID) bool {
 	interval /= partitionIntervals
 	oneIn := uint64(0)
@@ -176,8 +174,8 @@ func (w Weather) nodeFaults(interval uint64, id core.NodeID) nodeFaults {
 	return f
 }
 
-// nextChange returns the next time at which the weather changes the cluster, if that
-// is before the cluster's own next event. Otherwise it returns false.
+// nextChange returns the next time at which the weather changes the cluster. It returns false if no change is due by
+// the time of first, which is the cluster's own next event.
 func (w Weather) nextChange(c *core.Cluster, first dueEvent) (core.Time, bool) {
 	if w.Hostility == Calm {
 		return 0, false
@@ -195,7 +193,7 @@ func (w Weather) nextChange(c *core.Cluster, first dueEvent) (core.Time, bool) {
 			return 0, false
 		}
 	}
-	return t, true // nothing changes up to t; continue the search from there
+	return t, true // no change was found up to t; a later call continues the search from there
 }
 
 // reconcile returns an event that brings the cluster closer to what the weather prescribes
@@ -274,8 +272,8 @@ func reconcilePartition(c *core.Cluster, side func(core.NodeID) bool) core.Event
 	return core.Partition{Groups: [][]core.NodeID{members}}
 }
 
-// crashEvent returns a crash of the given kind. It returns a plain crash if there is
-// no write to tear, or if the disk hangs and therefore doesn't write.
+// crashEvent returns a crash of the given kind. It falls back to core.CrashLost if the disk hangs, or if a torn write
+// is wanted but no write is pending.
 func (w Weather) crashEvent(n *core.Node, how core.CrashKind, t core.Time) core.Event {
 	if n.DiskHangs() {
 		how = core.CrashLost
