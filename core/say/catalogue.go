@@ -2,33 +2,36 @@ package say
 
 import "strings"
 
-// Catalogue maps English texts and templates to their translations. It has three special cases, which use [Separator]:
+// Catalogue maps English texts and templates to their translations. Three kinds of keys contain [Separator]:
 //
-//   - A translation that holds only in one lesson, or for one meaning, has that and Separator in front of its key.
-//   - The templates of Count have the key Separator + many. Their translation lists the language's plural forms, with Separator between them.
-//   - The key Separator alone says which form each number from 0 to 199 takes, with one digit for each. Larger numbers take the
-//     form of 100 + n%100.
+//   - context + Separator + text: a translation that applies only in one lesson (see [Within]), or to one meaning of a
+//     word (see [ShownAs]). The context is the lesson's name or the meaning.
+//   - Separator + many, where many is the plural template of [Count]: the language's plural forms, joined by Separator.
+//   - Separator alone: the plural rule, a string of 200 digits. Digit n is the index of the plural form for the number
+//     n. Larger numbers use digit 100 + n%100.
 type Catalogue map[string]string
 
 // Separator separates the parts of a key or a translation in a Catalogue.
 const Separator = "\x04"
 
-// rememberedMax limits the filled translations that are kept, to about 30 MB. Those that have not been made or shown while that
-// many others were made are forgotten, and appear in English. Free play takes hours to get there.
+// rememberedMax is the size of one generation of the cache of translations, and keeps the cache to about 30 MB. A text
+// can be evicted once that many others have been cached since it was last built or shown, and then appears in English.
+// Normal use takes hours to reach the limit.
 const rememberedMax = 50_000
 
 var (
 	catalogue Catalogue
-	lesson    string
-	// recent and older map English texts that were filled in to their translations. A full recent replaces older.
+	lesson    string // set by Within
+	// recent and older are the two generations of the cache, which maps filled-in English texts to their translations.
+	// When recent is full, it replaces older.
 	recent, older map[string]string
 )
 
-// Use sets the language of Shown; nil stands for English. It applies to texts that are made afterwards. With a catalogue, neither this
-// package nor the engine may be used by several goroutines at once.
+// Use sets the catalogue for the texts that are built afterwards; nil selects English. While a catalogue is set,
+// neither this package nor the simulator is safe for concurrent use.
 func Use(c Catalogue) { catalogue, lesson, recent, older = c, "", map[string]string{}, nil }
 
-// Within prefers the translations of the lesson or challenge with this name from now on; "" stands for none.
+// Within makes Shown prefer the translations that are specific to the named lesson or challenge; "" means none.
 func Within(name string) {
 	if catalogue != nil {
 		lesson = name
@@ -56,8 +59,8 @@ func Shown(text string) string {
 	return text
 }
 
-// ShownAs is like Shown for a word that has several meanings, and returns its translation for one of them. Both arguments must be
-// constants, and the result must be drawn as it is.
+// ShownAs is like Shown for a word that has several meanings, and returns the translation for the given meaning. Both
+// arguments must be constants. The result is already translated, so draw it directly.
 func ShownAs(meaning, word string) string {
 	if translated, has := catalogue[meaning+Separator+word]; has {
 		return translated
@@ -72,7 +75,7 @@ func remember(english, translated string) {
 	recent[english] = removeCJKSpaces(translated)
 }
 
-// plural returns the translation of a template of Count for a number, or "".
+// plural returns the translated template that Count should use for the number n, or "" if there is none.
 func (c Catalogue) plural(many string, n int) string {
 	if c == nil {
 		return ""
@@ -88,8 +91,8 @@ func (c Catalogue) plural(many string, n int) string {
 	return forms[0]
 }
 
-// removeCJKSpaces removes the spaces that Chinese and Japanese don't write. A template has spaces around a name, because its
-// value may be a number or a Latin word.
+// removeCJKSpaces removes the spaces that don't belong in Chinese or Japanese text. Translated templates have spaces
+// around each placeholder, which are needed only if the value is a number or a Latin word.
 func removeCJKSpaces(text string) string {
 	runes := []rune(text)
 	kept := make([]rune, 0, len(runes))
@@ -102,8 +105,8 @@ func removeCJKSpaces(text string) string {
 	return string(kept)
 }
 
-// needsSpace reports whether a space stays between two characters. Chinese and Japanese have none between two of their
-// characters, or next to their punctuation.
+// needsSpace reports whether to keep a space between two characters. Chinese and Japanese use no space between two CJK
+// characters, or next to CJK punctuation.
 func needsSpace(before, after rune) bool {
 	if isCJKPunctuation(before) || isCJKPunctuation(after) {
 		return false

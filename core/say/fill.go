@@ -9,20 +9,22 @@ import (
 	"unicode/utf8"
 )
 
-// Text is English that people read. A constant goes into the catalogue if it is assigned, passed or converted to this type.
+// Text marks a string as English text for users. The extractor offers a constant for translation if it is assigned,
+// passed or converted to this type.
 type Text = string
 
 // Verbatim is a value that is never translated, such as a key that the user has chosen.
 type Verbatim string
 
-// Fill replaces the names in braces with values, which are given in the order in which their names first appear. A translation may
-// use the names in any order. Values are printed as with %v, and are translated too, unless they are Verbatim.
+// Fill replaces a template's placeholders, such as {node}, with values. Pass the values in the order in which the
+// placeholders first appear; a translation may reorder the placeholders. Values are printed as with %v, and are
+// translated too, unless they are Verbatim.
 func Fill(template Text, values ...any) string {
 	return fillBoth(template, catalogue[template], namesIn(template), values)
 }
 
-// Count is like Fill, with the template one if n is 1, and otherwise many. Both may use {n}, which takes none of the values.
-// The order of the values is that of the names in many.
+// Count is like Fill, but chooses between a singular template (one, if n is 1) and a plural template (many). In both,
+// {n} is replaced with n. The values fill the other placeholders, in the order in which those appear in many.
 func Count(n int, one, many Text, values ...any) string {
 	english := many
 	if n == 1 {
@@ -33,7 +35,8 @@ func Count(n int, one, many Text, values ...any) string {
 	return fillBoth(english, catalogue.plural(many, n), names, values)
 }
 
-// fillBoth fills in a template and its translation, which is "" if there is none.
+// fillBoth fills in an English template and returns the result. Unless translated is "", it also fills in that
+// template, and caches the result for Shown.
 func fillBoth(english, translated string, names []string, values []any) string {
 	with := func(format func(any) string) func(string) (string, bool) {
 		return func(name string) (string, bool) {
@@ -50,8 +53,8 @@ func fillBoth(english, translated string, names []string, values []any) string {
 	return text
 }
 
-// Replace is like Fill for a text whose names are not known in advance, such as that of a lesson. What value doesn't know stays
-// as it is.
+// Replace is like Fill for a text whose placeholders are not known in advance, such as a lesson's narration. It calls
+// value for each placeholder, and leaves the placeholder unchanged if value returns false.
 func Replace(text string, value func(name string) (string, bool)) string {
 	filled := replace(text, value)
 	if translated := Shown(text); translated != text {
@@ -63,7 +66,7 @@ func Replace(text string, value func(name string) (string, bool)) string {
 	return filled
 }
 
-// Edit applies a function to a text and to its translation, for example to clip both.
+// Edit returns edit(text), and applies the same edit to the text's translation, for example to truncate both.
 func Edit(text string, edit func(string) string) string {
 	edited := edit(text)
 	if translated := Shown(text); translated != text {
@@ -111,12 +114,13 @@ func inTranslation(v any) string {
 		return Shown(text)
 	}
 	if removeCJKSpaces(text) != text {
-		return strings.ReplaceAll(text, " ", "\u00a0") // removeCJKSpaces keeps no-break spaces.
+		return strings.ReplaceAll(text, " ", "\u00a0") // No-break spaces survive removeCJKSpaces.
 	}
 	return text
 }
 
-// namesIn returns the names in a template, in the order in which they first appear. {n} belongs to Count, and is left out.
+// namesIn returns the names of a template's placeholders, in order of first appearance. It omits {n}, which Count
+// fills.
 func namesIn(template string) []string {
 	names := make([]string, 0, 4)
 	for _, name, rest := cutName(template); name != ""; _, name, rest = cutName(rest) {
@@ -144,7 +148,7 @@ func replace(template string, value func(name string) (string, bool)) string {
 	return string(text)
 }
 
-// cutName cuts a template around its first name in braces. If there is none, before is the whole template.
+// cutName cuts a template around its first placeholder. If there is none, before is the whole template.
 func cutName(template string) (before, name, rest string) {
 	open := -1
 	for i := range len(template) {

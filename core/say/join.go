@@ -1,6 +1,6 @@
 package say
 
-// Join joins the items that are not empty. pair is the template for two of them, such as "{first}, then {second}".
+// Join joins the non-empty items. pair is the template that joins two texts, such as "{first}, then {second}".
 func Join(pair Text, items ...string) string {
 	text := ""
 	for _, item := range items {
