@@ -7,15 +7,15 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// linkHealing says what becomes of a link that is faster than the configuration's.
+// linkHealing says whether a link that is faster than configured keeps its speed when the links are repaired.
 type linkHealing uint8
 
 const (
 	keepFastLinks linkHealing = iota
-	resetAllLinks             // for the command quiet, whose events must not change
+	resetAllLinks             // for the script command "quiet", whose events must not change
 )
 
-// healed returns a link without faults that is at least as fast as the usual one.
+// healed returns the repaired settings for link: no message faults, and latencies no higher than those of usual.
 func (h linkHealing) healed(link, usual core.Link) core.Link {
 	if h == resetAllLinks {
 		link = usual
@@ -40,12 +40,12 @@ func (p *phase) healCuts() {
 	}
 }
 
-// healLinks ends the losses and the delays of all links.
+// healLinks removes the message faults and extra latency from all links.
 func (p *phase) healLinks() {
 	c := p.run.Cluster()
 	usual := p.links.healed(c.UsualLink(), c.Config().Link)
 	needsRepair := c.UsualLink() != usual
-	repairs := []core.SetLink{{Link: usual}} // This resets every link, so the faster ones must follow.
+	repairs := []core.SetLink{{Link: usual}} // This resets every link, so faster links are set again below.
 	for _, id := range c.LinksApart() {
 		link, isCut, _ := c.Link(id) // Both nodes exist.
 		healed := p.links.healed(link, usual)
@@ -64,7 +64,7 @@ func (p *phase) healLinks() {
 	}
 }
 
-// latencyMax returns the longest time that a message between some nodes takes once the links are healed.
+// latencyMax returns the highest latency between any two of the nodes, once the links are repaired.
 func (h linkHealing) latencyMax(c *core.Cluster, nodes nodeset.Set) core.Time {
 	usual := h.healed(c.UsualLink(), c.Config().Link)
 	if nodes.Len() < 2 {
