@@ -57,8 +57,8 @@ func (p *Plan) ShapeBands(bands []Band) {
 			width = float64(narrowMargin) / wideMargin
 		}
 		outline := p.hull(b.Members)
-		margin := min(p.margin(), min(reachMax, p.room(b, outline))-p.Radius)
-		if len(b.Members) > 1 && margin >= p.margin()*0.4 {
+		margin := min(p.bandMargin(), min(reachMax, p.reachLimit(b, outline))-p.Radius)
+		if len(b.Members) > 1 && margin >= p.bandMargin()*0.4 {
 			outline.Reach = p.Radius + margin*width
 			b.Strokes = []Stroke{outline}
 			continue
@@ -89,7 +89,7 @@ func (s Stroke) distance(at Pixel) float64 {
 	for i := range s.Points {
 		edge := s.edge(i)
 		least = min(least, edge.distance(at))
-		isInside = isInside && edge.turn(at) >= 0
+		isInside = isInside && edge.side(at) >= 0
 	}
 	if isInside {
 		return -least - s.Reach
@@ -119,13 +119,13 @@ func (s Segment) distance(at Pixel) float64 {
 	return at.Distance(s.From.Plus(along, min(max(at.Plus(s.From, -1).Dot(along), 0), s.length())))
 }
 
-// turn is positive if a position is to the right of the segment, and negative if it is to the left.
-func (s Segment) turn(at Pixel) float64 {
+// side is positive if a position is to the right of the segment, and negative if it is to the left.
+func (s Segment) side(at Pixel) float64 {
 	return s.To.Plus(s.From, -1).Right().Dot(at.Plus(s.From, -1))
 }
 
-// room returns the greatest reach with which a polygon keeps clear of the nodes outside a band.
-func (p *Plan) room(b *Band, polygon Stroke) float64 {
+// reachLimit returns the greatest reach with which a polygon keeps clear of the nodes outside a band.
+func (p *Plan) reachLimit(b *Band, polygon Stroke) float64 {
 	least := math.Inf(1)
 	for i, node := range p.Nodes {
 		if !b.has(i) {
@@ -135,13 +135,13 @@ func (p *Plan) room(b *Band, polygon Stroke) float64 {
 	return least - p.Radius - RimWidth - bandClearance*p.NodeScale()
 }
 
-// margin returns how far a band reaches beyond its members if nothing is in the way.
-func (p *Plan) margin() float64 { return max(wideMargin*p.NodeScale(), 7) }
+// bandMargin returns how far a band reaches beyond its members if nothing is in the way.
+func (p *Plan) bandMargin() float64 { return max(wideMargin*p.NodeScale(), 7) }
 
 // halos returns a circle around each member. width is the fraction of the room around a node that they take.
 func (p *Plan) halos(b *Band, width float64) (halos []Stroke) {
 	for _, at := range p.positions(b.Members) {
-		margin := p.margin()
+		margin := p.bandMargin()
 		for _, other := range p.Nodes {
 			if other != at {
 				margin = min(margin, at.Distance(other)/2-p.Radius)
@@ -172,7 +172,7 @@ func convexHull(points []Pixel) (hull []Pixel) {
 	for range 2 { // the upper half, then the lower one
 		start := len(hull)
 		for _, at := range points {
-			for len(hull) >= start+2 && (Segment{hull[len(hull)-2], hull[len(hull)-1]}).turn(at) <= 1e-6 {
+			for len(hull) >= start+2 && (Segment{hull[len(hull)-2], hull[len(hull)-1]}).side(at) <= 1e-6 {
 				hull = hull[:len(hull)-1]
 			}
 			hull = append(hull, at)

@@ -9,13 +9,13 @@ import (
 
 // A caption goes to the place that costs least. Each pixel of distance from its home costs 1.
 const (
-	costOutside   = 70  // of its band
-	costInRival   = 150 // where it would seem to describe the other band
-	costBusy      = 170 // in the way of a message
-	costCrossed   = 200 // where its outline or a message would run through the words, so that it rather leaves its band
-	costInRing    = 10  // for each pixel by which a count's caption reaches into the ring
-	costNoCorner  = 320 // for a count's caption that stands wholly inside the ring
-	costWalledOff = 900 // for a count's caption among nodes that its own node can't reach
+	costOutsideBand   = 70  // of its band
+	costNearOtherBand = 150 // where it would seem to describe the other band
+	costBusy          = 170 // in the way of a message
+	costCrossed       = 200 // where its outline or a message would run through the words, so that it rather leaves its band
+	costPerUnitInRing = 10  // for each pixel by which a count's caption reaches into the ring
+	costInsideRing    = 320 // for a count's caption that stands wholly inside the ring
+	costBehindWall    = 900 // for a count's caption among nodes that its own node can't reach
 )
 
 // PlaceCaptions finds room for the captions of bands that have their shapes.
@@ -34,7 +34,7 @@ func (p *Plan) PlaceCaptions(bands []Band, avoid Obstacles) {
 		case b.HasOutline():
 			p.placeCaptionInOutline(bands, i, avoid)
 		default:
-			p.placeCaption(b, centroid(p.positions(b.Members)), avoid, func(at Pixel) float64 { return rivalCost(bands, i, at) })
+			p.placeCaption(b, centroid(p.positions(b.Members)), avoid, func(at Pixel) float64 { return otherBandCost(bands, i, at) })
 		}
 		if b.HasCaption {
 			avoid.Fixed = append(avoid.Fixed, b.Caption.Grown(8))
@@ -46,23 +46,23 @@ func (p *Plan) PlaceCaptions(bands []Band, avoid Obstacles) {
 // its place while the count grows.
 func (p *Plan) placeCaptionOutsideRing(bands []Band, number int, avoid Obstacles) {
 	b, ring := &bands[number], p.hull(p.Order)
-	ring.Reach = p.Radius + p.margin() + bandClearance
-	home, centre := p.Nodes[b.Counter-1], centroid(p.Nodes)
-	p.placeCaption(b, home, avoid, func(at Pixel) float64 {
+	ring.Reach = p.Radius + p.bandMargin() + bandClearance
+	counter, centre := p.Nodes[b.Counter-1], centroid(p.Nodes)
+	p.placeCaption(b, counter, avoid, func(at Pixel) float64 {
 		box := BoxAround(at, b.Words.Width, b.Words.Height)
 		depth := max(-ring.distance(box.nearest(centre)), 0)
 		for _, node := range p.Nodes {
 			depth = max(depth, ring.Reach-box.Distance(node))
 		}
-		cost := depth * costInRing
-		if cost > costNoCorner && !b.rimCrosses(box.Grown(bandClearance)) {
-			cost = costNoCorner + rivalCost(bands, number, at)
+		cost := depth * costPerUnitInRing
+		if cost > costInsideRing && !b.rimCrosses(box.Grown(bandClearance)) {
+			cost = costInsideRing + otherBandCost(bands, number, at)
 		}
-		if len(bands) == 2 && at.Distance(p.Nodes[bands[1-number].Counter-1]) < at.Distance(home) {
-			cost += costInRival
+		if len(bands) == 2 && at.Distance(p.Nodes[bands[1-number].Counter-1]) < at.Distance(counter) {
+			cost += costNearOtherBand
 		}
 		if p.IsBehindWall(box, b.Counter) {
-			cost += costWalledOff
+			cost += costBehindWall
 		}
 		return cost
 	})
@@ -92,10 +92,10 @@ func (b *Band) rimCrosses(box Box) bool {
 func (p *Plan) placeCaptionInOutline(bands []Band, number int, avoid Obstacles) {
 	b := &bands[number]
 	p.placeCaption(b, centroid(b.Strokes[0].Points), avoid, func(at Pixel) float64 {
-		cost, half := rivalCost(bands, number, at), Pixel{X: b.Words.Width / 2}
+		cost, half := otherBandCost(bands, number, at), Pixel{X: b.Words.Width / 2}
 		for _, end := range []Pixel{at.Plus(half, -1), at.Plus(half, 1)} {
 			if distance := b.Distance(end); distance > 0 {
-				cost += costOutside/2 + distance/2
+				cost += costOutsideBand/2 + distance/2
 			}
 		}
 		box := BoxAround(at, b.Words.Width, b.Words.Height)
@@ -106,26 +106,26 @@ func (p *Plan) placeCaptionInOutline(bands []Band, number int, avoid Obstacles) 
 	})
 }
 
-func rivalCost(bands []Band, number int, at Pixel) float64 {
+func otherBandCost(bands []Band, number int, at Pixel) float64 {
 	words, cost := bands[number].Words, 0.0
 	for _, side := range []float64{-0.4, 0, 0.4} {
 		if len(bands) == 2 && bands[1-number].Distance(at.Plus(Pixel{X: words.Width}, side)) < words.Height/2 {
-			cost += costInRival / 3
+			cost += costNearOtherBand / 3
 		}
 	}
 	return cost
 }
 
 // placeCaption searches in growing circles around the caption's home. extraCost must not be negative.
-func (p *Plan) placeCaption(b *Band, home Pixel, avoid Obstacles, extraCost func(Pixel) float64) {
+func (p *Plan) placeCaption(b *Band, preferred Pixel, avoid Obstacles, extraCost func(Pixel) float64) {
 	const step, directions, distanceMax = 12, 16, 420
 	least, centres := math.Inf(1), p.captionCentres(b.Words)
 	for distance := 0.0; distance < min(least, distanceMax); distance += step {
 		for i := range directions {
 			y, x := math.Sincos(-2 * math.Pi * float64(i) / directions)
-			at := centres.nearest(home.Plus(Pixel{x, y}, distance))
+			at := centres.nearest(preferred.Plus(Pixel{x, y}, distance))
 			box := BoxAround(at, b.Words.Width, b.Words.Height)
-			if cost := distance + avoid.cost(box); cost < least && p.hasRoomForWords(box) {
+			if cost := distance + avoid.cost(box); cost < least && p.avoidsNodesAndWalls(box) {
 				if cost += extraCost(at); cost < least-0.01 { // Rounding must not decide between two equal sides.
 					least, b.Caption, b.HasCaption = cost, box, true
 				}
@@ -159,13 +159,13 @@ func (o Obstacles) cost(box Box) float64 {
 	return 0
 }
 
-func (p *Plan) hasRoomForWords(box Box) bool {
+func (p *Plan) avoidsNodesAndWalls(box Box) bool {
 	isNear := func(node Pixel) bool { return box.Distance(node) < OuterRadius(p.Radius) }
 	return !slices.ContainsFunc(p.Nodes, isNear) && !p.TouchesWall(box)
 }
 
 // LeftOfBands returns where the room to the left of the rows' nodes and bands ends.
-func (p *Plan) LeftOfBands() float64 { return p.Nodes[0].X - p.Radius - p.margin() - RimWidth - 3 }
+func (p *Plan) LeftOfBands() float64 { return p.Nodes[0].X - p.Radius - p.bandMargin() - RimWidth - 3 }
 
 // PlaceCaptionsBelowRows puts the captions side by side below the rows, under the nodes if there is room.
 func (p *Plan) PlaceCaptionsBelowRows(bands []Band) {
@@ -178,7 +178,7 @@ func (p *Plan) PlaceCaptionsBelowRows(bands []Band) {
 	lastNode := p.Nodes[p.Order[len(p.Order)-1]-1]
 	for i := range bands {
 		b := &bands[i]
-		top := min(max(p.TableBottom, lastNode.Y+p.Radius+p.margin()+RimWidth), p.View.Bottom-b.Words.Height)
+		top := min(max(p.TableBottom, lastNode.Y+p.Radius+p.bandMargin()+RimWidth), p.View.Bottom-b.Words.Height)
 		b.Caption = Box{left, top, left + b.Words.Width, top + b.Words.Height}
 		b.HasCaption = b.Caption.Right <= p.View.Right
 		left = b.Caption.Right + gap
@@ -204,10 +204,10 @@ func (p *Plan) placeCaptionInRows(bands []Band, number int, avoid Obstacles) {
 			}
 			cost += avoid.cost(box)
 			if len(bands) == 2 && bands[1-number].has(int(id-1)) {
-				cost += costInRival
+				cost += costNearOtherBand
 			}
 			if offset != 0 && !p.hasMemberInRow(b, slices.Index(p.Order, id)+int(2*offset)) {
-				cost += costOutside
+				cost += costOutsideBand
 			}
 			if cost < least && box.Inside(p.Size) && !p.TouchesWall(box) {
 				least, b.Caption, b.HasCaption = cost, box, true

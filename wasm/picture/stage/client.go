@@ -15,13 +15,13 @@ type Client struct {
 
 // The client goes to the place that costs least. Each pixel of its arrow costs 1.
 const (
-	costLabelAside = 130 // for a label that is not on the arrow
-	costFromCorner = 0.5 // for each pixel between the figure and the nearest corner of the ring's box
-	costAmongNodes = 400 // for a figure or a label inside the ring
+	costLabelOffArrow = 130 // for a label that is not on the arrow
+	costFromCorner    = 0.5 // for each pixel between the figure and the nearest corner of the ring's box
+	costAmongNodes    = 400 // for a figure or a label inside the ring
 )
 
 // PlaceClient looks for the nearest free corner for a figure and the label of its arrow.
-func (p *Plan) PlaceClient(id core.NodeID, figure, label Size, taken []Box) (best Client, hasRoom bool) {
+func (p *Plan) PlaceClient(id core.NodeID, figure, label Size, obstacles []Box) (best Client, hasRoom bool) {
 	const directions, shortest, longest, step, gap = 32, 24.0, 240, 18, 4
 	node, ring, least := p.Nodes[id-1], p.hull(p.Order), math.Inf(1)
 	ring.Reach = p.Radius / 2
@@ -31,15 +31,15 @@ func (p *Plan) PlaceClient(id core.NodeID, figure, label Size, taken []Box) (bes
 			away := Pixel{-x, -y}
 			tip := node.Plus(away, OuterRadius(p.Radius)+gap)
 			c := Client{Arrow: Segment{tip.Plus(away, length), tip}}
-			at := c.Arrow.From.Plus(away, figure.reach(away)+gap)
+			at := c.Arrow.From.Plus(away, figure.distanceToEdge(away)+gap)
 			c.Figure = BoxAround(at, figure.Width, figure.Height)
 			cost := length + costFromCorner*math.Hypot(min(at.X, p.Size.Width-at.X), min(at.Y, p.Size.Height-at.Y))
-			if cost >= least || !p.isFree(c.Figure, taken) || !p.isClear(c.Arrow, taken) {
+			if cost >= least || !p.isBoxClear(c.Figure, obstacles) || !p.isLineClear(c.Arrow, obstacles) {
 				continue
 			}
-			isOnArrow, isPlaced := p.placeClientLabel(&c, label, taken)
+			isOnArrow, isPlaced := p.placeClientLabel(&c, label, obstacles)
 			if !isOnArrow {
-				cost += costLabelAside
+				cost += costLabelOffArrow
 			}
 			if ring.distance(at) < 0 || ring.distance(c.Label.Centre()) < 0 {
 				cost += costAmongNodes
@@ -52,41 +52,41 @@ func (p *Plan) PlaceClient(id core.NodeID, figure, label Size, taken []Box) (bes
 	return best, hasRoom
 }
 
-// reach returns the distance from the centre of a box of this size to its edge, in a direction.
-func (s Size) reach(direction Pixel) float64 {
+// distanceToEdge returns the distance from the centre of a box of this size to its edge, in a direction.
+func (s Size) distanceToEdge(direction Pixel) float64 {
 	return min(s.Width/math.Abs(direction.X), s.Height/math.Abs(direction.Y)) / 2
 }
 
 // placeClientLabel puts the label on the arrow if that is long enough, and otherwise above or below the figure.
-func (p *Plan) placeClientLabel(c *Client, label Size, taken []Box) (isOnArrow, isPlaced bool) {
+func (p *Plan) placeClientLabel(c *Client, label Size, obstacles []Box) (isOnArrow, isPlaced bool) {
 	const bareEnd = 18
 	from, to := c.Arrow.From, c.Arrow.To
 	c.Label = BoxAround(from.Towards(to, 0.5), label.Width, label.Height)
-	isLongEnough := c.Arrow.length()/2 >= label.reach(from.Direction(to))+bareEnd
-	if isLongEnough && !c.Label.Overlaps(c.Figure) && p.isFree(c.Label, taken) {
+	isLongEnough := c.Arrow.length()/2 >= label.distanceToEdge(from.Direction(to))+bareEnd
+	if isLongEnough && !c.Label.Overlaps(c.Figure) && p.isBoxClear(c.Label, obstacles) {
 		return true, true
 	}
 	for _, y := range [...]float64{c.Figure.Top - label.Height*0.6, c.Figure.Bottom + label.Height*0.6} {
 		c.Label = BoxAround(Pixel{c.Figure.Centre().X, y}, label.Width, label.Height)
-		if !c.Arrow.Touches(c.Label) && p.isFree(c.Label, taken) {
+		if !c.Arrow.Touches(c.Label) && p.isBoxClear(c.Label, obstacles) {
 			return false, true
 		}
 	}
 	return false, false
 }
 
-// isFree reports whether a box is on the ring's side of the picture, and covers nothing.
-func (p *Plan) isFree(box Box, taken []Box) bool {
+// isBoxClear reports whether a box is on the ring's side of the picture, and covers nothing.
+func (p *Plan) isBoxClear(box Box, obstacles []Box) bool {
 	centres := p.captionCentres(Size{box.Right - box.Left, box.Bottom - box.Top})
-	return centres.Distance(box.Centre()) == 0 && !slices.ContainsFunc(taken, box.Grown(4).Overlaps) && p.hasRoomForWords(box)
+	return centres.Distance(box.Centre()) == 0 && !slices.ContainsFunc(obstacles, box.Grown(4).Overlaps) && p.avoidsNodesAndWalls(box)
 }
 
-// isClear reports whether a line crosses no node, no wall and no words.
-func (p *Plan) isClear(line Segment, taken []Box) bool {
+// isLineClear reports whether a line crosses no node, no wall and no words.
+func (p *Plan) isLineClear(line Segment, obstacles []Box) bool {
 	crossesNode := func(node Pixel) bool { return line.Touches(BoxAround(node, 1.6*p.Radius, 1.6*p.Radius)) }
 	crossesWall := func(wall Segment) bool {
 		_, crosses := line.Crossing(wall)
 		return crosses
 	}
-	return !slices.ContainsFunc(p.Nodes, crossesNode) && !slices.ContainsFunc(p.Walls, crossesWall) && !slices.ContainsFunc(taken, line.Touches)
+	return !slices.ContainsFunc(p.Nodes, crossesNode) && !slices.ContainsFunc(p.Walls, crossesWall) && !slices.ContainsFunc(obstacles, line.Touches)
 }

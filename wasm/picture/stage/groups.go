@@ -47,14 +47,14 @@ func hasCut(f *view.Frame, id core.NodeID) bool {
 
 // Groups returns the nodes between the walls, sorted by id.
 func (p *Plan) Groups() [][]core.NodeID {
-	groups := make([][]core.NodeID, p.division.groups)
-	for id := core.NodeID(1); int(id) <= p.division.walled; id++ {
-		groups[p.division.groupOf[id]] = append(groups[p.division.groupOf[id]], id)
+	groups := make([][]core.NodeID, p.partition.groups)
+	for id := core.NodeID(1); int(id) <= p.partition.lastWalled; id++ {
+		groups[p.partition.groupOf[id]] = append(groups[p.partition.groupOf[id]], id)
 	}
 	return groups
 }
 
 // PassesWalls reports whether a node came after the walls, which don't hold for it. It only sits with one of the groups.
 func (p *Plan) PassesWalls(id core.NodeID) bool {
-	return p.division.groups > 0 && int(id) > p.division.walled
+	return p.partition.groups > 0 && int(id) > p.partition.lastWalled
 }

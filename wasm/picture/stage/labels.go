@@ -7,7 +7,7 @@ import (
 	"glassraft/core/view"
 )
 
-const writeLettersMax = 12
+const entryLabelLengthMax = 12
 
 // IndexesIn names the indexes of a message's entries.
 func IndexesIn(v *view.Message, first view.Entry) say.Text {
@@ -19,7 +19,7 @@ func IndexesIn(v *view.Message, first view.Entry) say.Text {
 
 // EntryLabels names a message's first entry, and says how many others follow.
 func EntryLabels(v *view.Message, entry view.Entry) []say.Text {
-	first := Clip(say.Shown(entry.Words()), writeLettersMax)
+	first := Clip(say.Shown(entry.Words()), entryLabelLengthMax)
 	if v.Entries <= 1 {
 		return []say.Text{first}
 	}

@@ -41,7 +41,7 @@ func (r Rows) arrange(size Size) arrangement {
 }
 
 // newRowPlan returns the plan that has a row for each node. The empty rows below them are for nodes that come later.
-func newRowPlan(a arrangement, order []core.NodeID, d division, emptyRows int) *Plan {
+func newRowPlan(a arrangement, order []core.NodeID, d partition, emptyRows int) *Plan {
 	r := a.rows
 	p := &Plan{
 		Scale:       a.scale,
@@ -55,7 +55,7 @@ func newRowPlan(a arrangement, order []core.NodeID, d division, emptyRows int) *
 		TableBottom: a.table.Y + r.Table.Height - r.Foot - float64(emptyRows)*r.Pitch,
 		Order:       order,
 		WallScale:   0.4,
-		division:    d,
+		partition:   d,
 	}
 	first := Pixel{r.Left + r.Radius, a.table.Y + r.First}
 	left, right := 0.0, a.table.X+r.Table.Width
@@ -79,8 +79,8 @@ func newRowPlan(a arrangement, order []core.NodeID, d division, emptyRows int) *
 // IsWalledIn reports whether a node's row needs a wall at its side, because another group has rows on both sides of some wall. Walls
 // across the whole table would seem to divide that group.
 func (p *Plan) IsWalledIn(id core.NodeID) bool {
-	scattered := p.division.scattered(p.Order)
-	return len(scattered) > 0 && p.division.groupOf[id] != scattered[0]
+	scattered := p.partition.scatteredGroups(p.Order)
+	return len(scattered) > 0 && p.partition.groupOf[id] != scattered[0]
 }
 
 // HasRows reports whether the ring is unrolled.

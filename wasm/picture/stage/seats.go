@@ -8,15 +8,15 @@ import (
 	"glassraft/core/view"
 )
 
-// division says how cut links divide the cluster. The zero value is a network that is not divided.
-type division struct {
-	groups  int                      // the number of groups; 0 if the network is not divided
-	walled  int                      // the number of nodes for which the walls hold
-	groupOf [core.NodesMax + 1]uint8 // each node's index in Groups
+// partition says how cut links divide the cluster. The zero value is a network that is not divided.
+type partition struct {
+	groups     int                      // the number of groups; 0 if the network is not divided
+	lastWalled int                      // the number of nodes for which the walls hold
+	groupOf    [core.NodesMax + 1]uint8 // each node's index in Groups
 }
 
-// newDivision divides a frame's nodes. The last ones, as many as latecomers, were added while links were cut.
-func newDivision(f *view.Frame, latecomers int) (d division) {
+// newPartition divides a frame's nodes. The last ones, as many as latecomers, were added while links were cut.
+func newPartition(f *view.Frame, latecomers int) (d partition) {
 	if len(f.Links) == 0 {
 		return d
 	}
@@ -28,7 +28,7 @@ func newDivision(f *view.Frame, latecomers int) (d division) {
 	if len(groups) < 2 {
 		return d
 	}
-	d.groups, d.walled = len(groups), walled
+	d.groups, d.lastWalled = len(groups), walled
 	for i, group := range groups {
 		for _, id := range group {
 			d.groupOf[id] = uint8(i)
@@ -41,7 +41,7 @@ func newDivision(f *view.Frame, latecomers int) (d division) {
 }
 
 // sizes returns the number of nodes in each group.
-func (d division) sizes(count int) []int {
+func (d partition) sizes(count int) []int {
 	sizes := make([]int, max(d.groups, 1))
 	for _, group := range d.groupOf[1 : count+1] {
 		sizes[group]++
@@ -51,12 +51,12 @@ func (d division) sizes(count int) []int {
 
 // seating returns the nodes in the order of their seats. That is the order of their ids, unless a group would be
 // scattered. Then each group sits together, and the ring is turned so that as many nodes as possible keep their seats.
-func (d division) seating(count int) []core.NodeID {
+func (d partition) seating(count int) []core.NodeID {
 	order := make([]core.NodeID, count)
 	for seat := range order {
 		order[seat] = core.NodeID(seat + 1)
 	}
-	if len(d.borders(order)) <= d.groups {
+	if len(d.groupStarts(order)) <= d.groups {
 		return order
 	}
 	d.sortByGroup(order)
@@ -77,21 +77,21 @@ func (d division) seating(count int) []core.NodeID {
 
 // rowOrder returns the nodes in the order of their rows. That is the order of their ids, unless several groups would be scattered.
 // Then each group's rows stand together.
-func (d division) rowOrder(count int) []core.NodeID {
-	order := division{}.seating(count)
-	if len(d.scattered(order)) > 1 {
+func (d partition) rowOrder(count int) []core.NodeID {
+	order := partition{}.seating(count)
+	if len(d.scatteredGroups(order)) > 1 {
 		d.sortByGroup(order)
 	}
 	return order
 }
 
-// scattered returns the groups whose rows are not all neighbours.
-func (d division) scattered(order []core.NodeID) (groups []uint8) {
+// scatteredGroups returns the groups whose rows are not all neighbours.
+func (d partition) scatteredGroups(order []core.NodeID) (groups []uint8) {
 	var seen [core.NodesMax]bool
 	for row, id := range order {
 		group := d.groupOf[id]
-		returns := seen[group] && d.groupOf[order[row-1]] != group
-		if returns && !slices.Contains(groups, group) {
+		reappears := seen[group] && d.groupOf[order[row-1]] != group
+		if reappears && !slices.Contains(groups, group) {
 			groups = append(groups, group)
 		}
 		seen[group] = true
@@ -99,12 +99,12 @@ func (d division) scattered(order []core.NodeID) (groups []uint8) {
 	return groups
 }
 
-func (d division) sortByGroup(order []core.NodeID) {
+func (d partition) sortByGroup(order []core.NodeID) {
 	slices.SortStableFunc(order, func(a, b core.NodeID) int { return cmp.Compare(d.groupOf[a], d.groupOf[b]) })
 }
 
-// borders returns the seats at which another group begins, clockwise.
-func (d division) borders(seating []core.NodeID) (seats []int) {
+// groupStarts returns the seats at which another group begins, clockwise.
+func (d partition) groupStarts(seating []core.NodeID) (seats []int) {
 	for seat, id := range seating {
 		if d.groupOf[id] != d.groupOf[seating[(seat+len(seating)-1)%len(seating)]] {
 			seats = append(seats, seat)

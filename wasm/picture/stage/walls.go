@@ -30,19 +30,21 @@ type Plan struct {
 	Walls     []Segment // between the groups of a divided network
 	WallScale float64
 
-	division division
+	partition partition
 }
 
 // NodeScale returns the size of the nodes as a fraction of their full size.
 func (p *Plan) NodeScale() float64 { return p.Radius / RadiusMax }
 
 // Divides reports whether a wall between groups stands between two nodes.
-func (p *Plan) Divides(a, b core.NodeID) bool { return p.division.groupOf[a] != p.division.groupOf[b] }
+func (p *Plan) Divides(a, b core.NodeID) bool {
+	return p.partition.groupOf[a] != p.partition.groupOf[b]
+}
 
 // newPlan seats the nodes, and builds the walls between them. Nodes don't change seats if the user has arranged some.
-func (m *Model) newPlan(d division) *Plan {
+func (m *Model) newPlan(d partition) *Plan {
 	r, a := m.ring, m.arranged
-	order := division{}.rowOrder(m.nodes)
+	order := partition{}.rowOrder(m.nodes)
 	if m.contents.Seats == 0 {
 		order = d.rowOrder(m.nodes)
 	}
@@ -57,13 +59,13 @@ func (m *Model) newPlan(d division) *Plan {
 		Size:      r.size,
 		Nodes:     make([]Pixel, m.nodes),
 		Radius:    r.radius,
-		Orbit:     min(r.orbit.X, r.orbit.Y),
+		Orbit:     min(r.semiAxes.X, r.semiAxes.Y),
 		WallScale: min(max(r.radius/RadiusMax, 0.4), 1),
 		Order:     order,
-		division:  d,
+		partition: d,
 	}
 	box := Box{Right: r.size.Width, Bottom: r.size.Height}
-	seating := division{}.seating(m.nodes)
+	seating := partition{}.seating(m.nodes)
 	if len(m.moved) == 0 && m.contents.Seats == 0 {
 		seating = d.seating(m.nodes)
 	}
@@ -77,7 +79,7 @@ func (m *Model) newPlan(d division) *Plan {
 		return p
 	}
 	walls := p.wallsBetweenNeighbours
-	if sitTogether := len(d.borders(seating)) <= d.groups; sitTogether && len(m.moved) == 0 && m.nodes == r.seats {
+	if sitTogether := len(d.groupStarts(seating)) <= d.groups; sitTogether && len(m.moved) == 0 && m.nodes == r.seats {
 		walls = func() []Segment { return p.wallsOnRing(r, seating) }
 	}
 	for _, wall := range walls() {
@@ -93,7 +95,7 @@ func (m *Model) newPlan(d division) *Plan {
 // the nodes. Otherwise a wall leads inwards at each border. These meet in the centre, unless one group has more than
 // half of the ring: its messages need the centre, so the other groups are closed off near the edge.
 func (p *Plan) wallsOnRing(r ring, seating []core.NodeID) (walls []Segment) {
-	borders, sizes := p.division.borders(seating), p.division.sizes(r.seats)
+	borders, sizes := p.partition.groupStarts(seating), p.partition.sizes(r.seats)
 	outside := max(r.radius*0.75, 18)
 	if len(borders) == 2 {
 		if wall, fits := p.straightWall(r, borders[0], borders[1], outside); fits {
@@ -108,7 +110,7 @@ func (p *Plan) wallsOnRing(r ring, seating []core.NodeID) (walls []Segment) {
 	}
 	for i, border := range borders {
 		walls = append(walls, Segment{r.at(float64(border)-0.5, outside), inner(border)})
-		if 2*sizes[p.division.groupOf[seating[border]]] <= r.seats {
+		if 2*sizes[p.partition.groupOf[seating[border]]] <= r.seats {
 			walls = append(walls, Segment{inner(border), inner(borders[(i+1)%len(borders)])})
 		}
 	}
@@ -124,11 +126,11 @@ func (p *Plan) straightWall(r ring, first, second int, outside float64) (wall Se
 	if r.seats > 2 {
 		along = from.Direction(to)
 	}
-	beyond := outside + from.Distance(r.at(float64(first)-0.5, 0))
+	overhang := outside + from.Distance(r.at(float64(first)-0.5, 0))
 	touches := func(node Pixel) bool {
 		return math.Abs(node.Plus(from, -1).Dot(along.Right())) < r.radius+(WallWidth/2-1)*p.WallScale
 	}
-	return Segment{from.Plus(along, -beyond), to.Plus(along, beyond)}, !slices.ContainsFunc(p.Nodes, touches)
+	return Segment{from.Plus(along, -overhang), to.Plus(along, overhang)}, !slices.ContainsFunc(p.Nodes, touches)
 }
 
 // wallsBetweenNeighbours returns walls for nodes at any positions: the edges of their Voronoi diagram that have
