@@ -8,10 +8,10 @@ import (
 	"glassraft/core"
 )
 
-// Band is the shape that surrounds some nodes, with the place of its caption.
+// Band is the geometry of a band and its caption.
 type Band struct {
 	Members []core.NodeID
-	Counter core.NodeID // the node that counts the members; 0 if the band shows what they did in the past
+	Counter core.NodeID // the node that collects the votes or acknowledgements; 0 for a history band
 	Words   Size        // the size of the caption
 
 	// ShapeBands and PlaceCaptions set the other fields.
@@ -26,24 +26,25 @@ type Stroke struct {
 	Reach  float64
 }
 
-// Obstacles are the things that the caption of a band must not cover, besides nodes and walls.
+// Obstacles are the areas that a band's caption avoids, besides nodes and walls.
 type Obstacles struct {
-	Fixed []Box
-	Busy  []Box // where messages need room; a caption goes there only if it has no other place nearby
+	Fixed []Box // never covered
+	Busy  []Box // where messages appear; covered only if there is no free position nearby
 }
 
-// RimWidth is the width of the line around a majority. It lies outside the band's strokes.
+// RimWidth is the width of the border that marks a band as a majority. It lies outside the band's strokes.
 const RimWidth = 2
 
-// These are the sizes of a band around nodes of RadiusMax.
+// These are the sizes of a band whose nodes have radius RadiusMax.
 const (
 	wideMargin, narrowMargin = 15, 9 // how far it reaches beyond its members
 	haloMargin               = 12
 	bandClearance            = 5 // how far it stays from other nodes
 )
 
-// ShapeBands gives up to two bands their shapes. No band touches a node outside it, unless that node was dragged against a member.
-// Two outlines meet only if both bands are of the past and share a node.
+// ShapeBands sets the Strokes of up to two bands. A band gets one outline if there is room for it, and otherwise a halo
+// around each member. No band touches a non-member, unless the user dragged that node against a member. Two outlines
+// overlap only if they are history bands that share a node.
 func (p *Plan) ShapeBands(bands []Band) {
 	shares := len(bands) == 2 && slices.ContainsFunc(bands[0].Members, func(id core.NodeID) bool { return slices.Contains(bands[1].Members, id) })
 	mayMeet := shares && bands[0].Counter == 0
@@ -53,7 +54,7 @@ func (p *Plan) ShapeBands(bands []Band) {
 	}
 	for i := range bands {
 		b, width := &bands[i], 1.0
-		if shares && i == 1 { // Both must be seen around a node that they share.
+		if shares && i == 1 { // Make the second band narrower, so that both show around a shared node.
 			width = float64(narrowMargin) / wideMargin
 		}
 		outline := p.hull(b.Members)
@@ -97,10 +98,10 @@ func (s Stroke) distance(at Pixel) float64 {
 	return least - s.Reach
 }
 
-// edge returns the side that starts at a corner.
+// edge returns the side of the polygon that starts at corner i.
 func (s Stroke) edge(i int) Segment { return Segment{s.Points[i], s.Points[(i+1)%len(s.Points)]} }
 
-// gap returns the distance between two polygons without reach. It is 0 if their sides cross.
+// gap returns the distance between two polygons, ignoring their Reach. It is 0 if their sides cross.
 func (s Stroke) gap(other Stroke) float64 {
 	least := math.Inf(1)
 	for i, own := range s.Points {
@@ -124,7 +125,7 @@ func (s Segment) side(at Pixel) float64 {
 	return s.To.Plus(s.From, -1).Right().Dot(at.Plus(s.From, -1))
 }
 
-// reachLimit returns the greatest reach with which a polygon keeps clear of the nodes outside a band.
+// reachLimit returns the largest Reach at which polygon stays clear of the nodes that are not members of b.
 func (p *Plan) reachLimit(b *Band, polygon Stroke) float64 {
 	least := math.Inf(1)
 	for i, node := range p.Nodes {
@@ -138,7 +139,7 @@ func (p *Plan) reachLimit(b *Band, polygon Stroke) float64 {
 // bandMargin returns how far a band reaches beyond its members if nothing is in the way.
 func (p *Plan) bandMargin() float64 { return max(wideMargin*p.NodeScale(), 7) }
 
-// halos returns a circle around each member. width is the fraction of the room around a node that they take.
+// halos returns a circle around each member. Each extends beyond its node by the available margin times width.
 func (p *Plan) halos(b *Band, width float64) (halos []Stroke) {
 	for _, at := range p.positions(b.Members) {
 		margin := p.bandMargin()

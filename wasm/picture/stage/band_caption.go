@@ -7,18 +7,19 @@ import (
 	"glassraft/core"
 )
 
-// A caption goes to the place that costs least. Each pixel of distance from its home costs 1.
+// A caption goes to the position with the lowest cost. Each unit of distance from its preferred position costs 1, and
+// these penalties are added.
 const (
-	costOutsideBand   = 70  // of its band
-	costNearOtherBand = 150 // where it would seem to describe the other band
-	costBusy          = 170 // in the way of a message
-	costCrossed       = 200 // where its outline or a message would run through the words, so that it rather leaves its band
-	costPerUnitInRing = 10  // for each pixel by which a count's caption reaches into the ring
-	costInsideRing    = 320 // for a count's caption that stands wholly inside the ring
-	costBehindWall    = 900 // for a count's caption among nodes that its own node can't reach
+	costOutsideBand   = 70  // it is outside its band
+	costNearOtherBand = 150 // it would seem to describe the other band
+	costBusy          = 170 // it covers one of Obstacles.Busy
+	costCrossed       = 200 // its outline or a message crosses it, which is worse than being outside
+	costPerUnitInRing = 10  // for each unit by which a count's caption extends into the ring
+	costInsideRing    = 320 // the cap on the sum of costPerUnitInRing, unless the outline crosses it
+	costBehindWall    = 900 // a wall separates a count's caption from the node that counts
 )
 
-// PlaceCaptions finds room for the captions of bands that have their shapes.
+// PlaceCaptions positions the captions of bands. ShapeBands must have been called.
 func (p *Plan) PlaceCaptions(bands []Band, avoid Obstacles) {
 	avoid.Fixed = slices.Clip(avoid.Fixed)
 	for i := range bands {
@@ -42,8 +43,8 @@ func (p *Plan) PlaceCaptions(bands []Band, avoid Obstacles) {
 	}
 }
 
-// placeCaptionOutsideRing puts the caption near the counting node. It keeps clear of an outline around all nodes, so that it stays in
-// its place while the count grows.
+// placeCaptionOutsideRing puts a count's caption near the node that counts. The caption avoids the area that a band
+// around all nodes would cover, so that it doesn't have to move as the count gains members.
 func (p *Plan) placeCaptionOutsideRing(bands []Band, number int, avoid Obstacles) {
 	b, ring := &bands[number], p.hull(p.Order)
 	ring.Reach = p.Radius + p.bandMargin() + bandClearance
@@ -68,7 +69,8 @@ func (p *Plan) placeCaptionOutsideRing(bands []Band, number int, avoid Obstacles
 	})
 }
 
-// IsBehindWall reports whether a wall stands between a node and any part of a box. A single wall counts beyond its ends, too.
+// IsBehindWall reports whether a wall separates a node from any part of a box. If there is only one wall, it is treated
+// as extending beyond both its ends.
 func (p *Plan) IsBehindWall(box Box, id core.NodeID) bool {
 	sight := Segment{p.Nodes[id-1], box.Centre()}
 	return slices.ContainsFunc(p.Walls, func(wall Segment) bool {
@@ -106,6 +108,7 @@ func (p *Plan) placeCaptionInOutline(bands []Band, number int, avoid Obstacles) 
 	})
 }
 
+// otherBandCost returns the penalty for centring the caption of bands[number] at a position on or near the other band.
 func otherBandCost(bands []Band, number int, at Pixel) float64 {
 	words, cost := bands[number].Words, 0.0
 	for _, side := range []float64{-0.4, 0, 0.4} {
@@ -116,7 +119,8 @@ func otherBandCost(bands []Band, number int, at Pixel) float64 {
 	return cost
 }
 
-// placeCaption searches in growing circles around the caption's home. extraCost must not be negative.
+// placeCaption gives b's caption the cheapest position that it finds on growing circles around the preferred one.
+// extraCost must not be negative.
 func (p *Plan) placeCaption(b *Band, preferred Pixel, avoid Obstacles, extraCost func(Pixel) float64) {
 	const step, directions, distanceMax = 12, 16, 420
 	least, centres := math.Inf(1), p.captionCentres(b.Words)
@@ -126,7 +130,7 @@ func (p *Plan) placeCaption(b *Band, preferred Pixel, avoid Obstacles, extraCost
 			at := centres.nearest(preferred.Plus(Pixel{x, y}, distance))
 			box := BoxAround(at, b.Words.Width, b.Words.Height)
 			if cost := distance + avoid.cost(box); cost < least && p.avoidsNodesAndWalls(box) {
-				if cost += extraCost(at); cost < least-0.01 { // Rounding must not decide between two equal sides.
+				if cost += extraCost(at); cost < least-0.01 { // Don't let rounding errors break a tie.
 					least, b.Caption, b.HasCaption = cost, box, true
 				}
 			}
@@ -137,7 +141,8 @@ func (p *Plan) placeCaption(b *Band, preferred Pixel, avoid Obstacles, extraCost
 	}
 }
 
-// captionCentres returns where the centre of a caption may be: anywhere in the picture on the ring's side of the table.
+// captionCentres returns the area in which the centre of a caption of the given size may lie. The caption then stays
+// within the picture, and clear of the table and the request strip.
 func (p *Plan) captionCentres(words Size) Box {
 	room := p.View.Grown(-8)
 	room.Top = max(room.Top, p.Strip.Bottom+6)
@@ -164,7 +169,7 @@ func (p *Plan) avoidsNodesAndWalls(box Box) bool {
 	return !slices.ContainsFunc(p.Nodes, isNear) && !p.TouchesWall(box)
 }
 
-// LeftOfBands returns where the room to the left of the rows' nodes and bands ends.
+// LeftOfBands returns the x coordinate just to the left of the nodes and their bands, in rows.
 func (p *Plan) LeftOfBands() float64 { return p.Nodes[0].X - p.Radius - p.bandMargin() - RimWidth - 3 }
 
 // PlaceCaptionsBelowRows puts the captions side by side below the rows, under the nodes if there is room.
@@ -185,12 +190,15 @@ func (p *Plan) PlaceCaptionsBelowRows(bands []Band) {
 	}
 }
 
-// placeCaptionInRows puts the caption to the left of a member, if possible of one that is not in the other band.
+// placeCaptionInRows puts the caption to the left of a member, preferably a member that is not in the other band.
 func (p *Plan) placeCaptionInRows(bands []Band, number int, avoid Obstacles) {
 	b, least := &bands[number], math.Inf(1)
 	x := p.LeftOfBands() - b.Words.Width/2
-	rows, offsets := b.Members, []float64{0, 0.5, -0.5} // Between two rows, it passes their tags and messages.
-	if b.Counter != 0 {                                 // A count may have no members yet, and arrows leave its node's row.
+	// The offsets are in rows. Halfway between two rows, a caption can avoid their tags and messages.
+	rows, offsets := b.Members, []float64{0, 0.5, -0.5}
+	// A count may have no members yet, so also try the node that counts. Skip offset 0, because arrows start in that
+	// node's row.
+	if b.Counter != 0 {
 		rows, offsets = append([]core.NodeID{b.Counter}, rows...), offsets[1:]
 	}
 	for _, offset := range offsets {

@@ -7,20 +7,22 @@ import (
 	"glassraft/core"
 )
 
-// Client is the place of a client that talks to a node.
+// Client is the layout of a client that sends a request to a node: its icon (Figure), an arrow and the arrow's label.
 type Client struct {
 	Figure, Label Box
 	Arrow         Segment // from the figure to the node
 }
 
-// The client goes to the place that costs least. Each pixel of its arrow costs 1.
+// The client goes to the position with the lowest cost. Each unit of its arrow's length costs 1, and these penalties
+// are added.
 const (
 	costLabelOffArrow = 130 // for a label that is not on the arrow
-	costFromCorner    = 0.5 // for each pixel between the figure and the nearest corner of the ring's box
+	costFromCorner    = 0.5 // for each unit between the figure and the nearest corner of the ring's box
 	costAmongNodes    = 400 // for a figure or a label inside the ring
 )
 
-// PlaceClient looks for the nearest free corner for a figure and the label of its arrow.
+// PlaceClient finds a free position for a client near node id, preferably towards a corner of the ring's box. figure
+// and label are the sizes of the client's icon and of its arrow's label.
 func (p *Plan) PlaceClient(id core.NodeID, figure, label Size, obstacles []Box) (best Client, hasRoom bool) {
 	const directions, shortest, longest, step, gap = 32, 24.0, 240, 18, 4
 	node, ring, least := p.Nodes[id-1], p.hull(p.Order), math.Inf(1)
@@ -44,7 +46,7 @@ func (p *Plan) PlaceClient(id core.NodeID, figure, label Size, obstacles []Box) 
 			if ring.distance(at) < 0 || ring.distance(c.Label.Centre()) < 0 {
 				cost += costAmongNodes
 			}
-			if isPlaced && cost < least-0.01 { // Rounding must not decide between two equal sides.
+			if isPlaced && cost < least-0.01 { // Don't let rounding errors break a tie.
 				best, least, hasRoom = c, cost, true
 			}
 		}
@@ -75,13 +77,13 @@ func (p *Plan) placeClientLabel(c *Client, label Size, obstacles []Box) (isOnArr
 	return false, false
 }
 
-// isBoxClear reports whether a box is on the ring's side of the picture, and covers nothing.
+// isBoxClear reports whether a box lies where captions may go, and covers no node, wall or obstacle.
 func (p *Plan) isBoxClear(box Box, obstacles []Box) bool {
 	centres := p.captionCentres(Size{box.Right - box.Left, box.Bottom - box.Top})
 	return centres.Distance(box.Centre()) == 0 && !slices.ContainsFunc(obstacles, box.Grown(4).Overlaps) && p.avoidsNodesAndWalls(box)
 }
 
-// isLineClear reports whether a line crosses no node, no wall and no words.
+// isLineClear reports whether a line crosses no node, wall or obstacle.
 func (p *Plan) isLineClear(line Segment, obstacles []Box) bool {
 	crossesNode := func(node Pixel) bool { return line.Touches(BoxAround(node, 1.6*p.Radius, 1.6*p.Radius)) }
 	crossesWall := func(wall Segment) bool {

@@ -2,10 +2,10 @@ package stage
 
 import "math"
 
-// Pixel is a position on the stage, or an offset, in the units of the picture.
+// Pixel is a position on the stage, or a vector. Despite the name, it is measured in units. Y grows downwards.
 type Pixel struct{ X, Y float64 }
 
-// Plus returns the position that is a multiple of an offset away.
+// Plus returns p + offset*times.
 func (p Pixel) Plus(offset Pixel, times float64) Pixel {
 	return Pixel{p.X + offset.X*times, p.Y + offset.Y*times}
 }
@@ -16,7 +16,7 @@ func (p Pixel) Distance(q Pixel) float64 {
 	return math.Sqrt(dx*dx + dy*dy)
 }
 
-// Direction returns the offset of length 1 towards another position.
+// Direction returns the vector of length 1 that points from p to q.
 func (p Pixel) Direction(q Pixel) Pixel {
 	d := p.Distance(q)
 	if d == 0 {
@@ -25,13 +25,13 @@ func (p Pixel) Direction(q Pixel) Pixel {
 	return Pixel{(q.X - p.X) / d, (q.Y - p.Y) / d}
 }
 
-// Towards returns the position that is a fraction of the way to another one.
+// Towards interpolates between p (fraction 0) and q (fraction 1).
 func (p Pixel) Towards(q Pixel, fraction float64) Pixel { return p.Plus(q.Plus(p, -1), fraction) }
 
-// Right returns a direction, turned a quarter clockwise.
+// Right returns the vector rotated 90° clockwise.
 func (p Pixel) Right() Pixel { return Pixel{-p.Y, p.X} }
 
-// Dot returns the dot product of two offsets.
+// Dot returns the dot product of two vectors.
 func (p Pixel) Dot(q Pixel) float64 { return p.X*q.X + p.Y*q.Y }
 
 // Box is a rectangle on the stage.
@@ -50,7 +50,7 @@ func (a Box) Overlaps(b Box) bool {
 // Distance returns the distance to a position; 0 if it is inside the box.
 func (a Box) Distance(p Pixel) float64 { return p.Distance(a.nearest(p)) }
 
-// nearest returns the position in the box that is nearest to another.
+// nearest returns the position in the box that is closest to p.
 func (a Box) nearest(p Pixel) Pixel {
 	return Pixel{min(max(p.X, a.Left), a.Right), min(max(p.Y, a.Top), a.Bottom)}
 }
@@ -73,7 +73,7 @@ func (a Box) Inside(size Size) bool {
 // Segment is a straight line between two positions.
 type Segment struct{ From, To Pixel }
 
-// Crossing returns the fraction of the segment at which another one crosses it, or false if none does.
+// Crossing reports whether o crosses s and, if so, at what fraction of the length of s.
 func (s Segment) Crossing(o Segment) (fraction float64, crosses bool) {
 	along, other, between := s.To.Plus(s.From, -1), o.To.Plus(o.From, -1), o.From.Plus(s.From, -1)
 	area := along.Dot(other.Right())

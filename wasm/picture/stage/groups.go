@@ -36,7 +36,8 @@ func groupsOf(f *view.Frame, count int) [][]core.NodeID {
 	return groups
 }
 
-// HasUncutNewest reports whether links are cut, but none of the newest node's. That node may have come after a wall.
+// HasUncutNewest reports whether some links are cut, but none to or from the newest node, which may therefore be a
+// latecomer.
 func HasUncutNewest(f *view.Frame) bool {
 	return countCuts(f) > 0 && !hasCut(f, core.NodeID(len(f.Nodes)))
 }
@@ -45,7 +46,7 @@ func hasCut(f *view.Frame, id core.NodeID) bool {
 	return slices.ContainsFunc(f.Links, func(l view.Link) bool { return l.Cut && (l.From == id || l.To == id) })
 }
 
-// Groups returns the nodes between the walls, sorted by id.
+// Groups returns the groups of the current partition, without latecomers. Each is sorted by ID.
 func (p *Plan) Groups() [][]core.NodeID {
 	groups := make([][]core.NodeID, p.partition.groups)
 	for id := core.NodeID(1); int(id) <= p.partition.lastWalled; id++ {
@@ -54,7 +55,8 @@ func (p *Plan) Groups() [][]core.NodeID {
 	return groups
 }
 
-// PassesWalls reports whether a node came after the walls, which don't hold for it. It only sits with one of the groups.
+// PassesWalls reports whether a node is a latecomer. It is drawn among one of the groups, but no wall blocks its
+// messages.
 func (p *Plan) PassesWalls(id core.NodeID) bool {
 	return p.partition.groups > 0 && int(id) > p.partition.lastWalled
 }

@@ -6,8 +6,8 @@ import (
 	"glassraft/core"
 )
 
-// Rows is the ring, unrolled: each node stands to the left of its row of the table. Further left are the messages that
-// wait, and the captions of a lesson's bands. The table decides these sizes.
+// Rows holds the sizes for the layout in which each node is to the left of its row of the table. Messages and the
+// captions of bands go further left. Package table computes these sizes.
 type Rows struct {
 	Scale  float64
 	Left   float64 // the room to the left of the nodes
@@ -15,13 +15,13 @@ type Rows struct {
 	First  float64 // the distance from the table's top to the centre of the first node
 	Pitch  float64 // the distance from one node to the next
 	Table  Size
-	Foot   float64 // the part of the table's height that stays empty for a line of captions
+	Foot   float64 // the height of the empty space at the table's bottom, for a line of captions
 }
 
-// RowsGap is the room between the nodes and the table, into which a band reaches.
+// RowsGap is the gap between the nodes and the table, which leaves room for a band's outline.
 const RowsGap = 12
 
-// SideWallGap is the room between a node that is walled in and the wall at its side.
+// SideWallGap is the gap between a node and the wall to its left (see Plan.IsWalledIn).
 const SideWallGap = 10
 
 // Width returns the width of everything to the left of the table.
@@ -40,7 +40,8 @@ func (r Rows) arrange(size Size) arrangement {
 	}
 }
 
-// newRowPlan returns the plan that has a row for each node. The empty rows below them are for nodes that come later.
+// newRowPlan returns a plan with a row for each node. emptyRows is the number of rows at the bottom that are reserved
+// for nodes that will be added later.
 func newRowPlan(a arrangement, order []core.NodeID, d partition, emptyRows int) *Plan {
 	r := a.rows
 	p := &Plan{
@@ -76,12 +77,15 @@ func newRowPlan(a arrangement, order []core.NodeID, d partition, emptyRows int) 
 	return p
 }
 
-// IsWalledIn reports whether a node's row needs a wall at its side, because another group has rows on both sides of some wall. Walls
-// across the whole table would seem to divide that group.
+// IsWalledIn reports whether a node's row needs a wall on its left, because it isn't in the group whose rows are
+// scattered.
+//
+// For example, if S2 is cut off from S1 and S3, full-width walls above and below S2 would seem to separate S1 from S3
+// too. So the walls enclose S2 instead, and leave a passage on the left.
 func (p *Plan) IsWalledIn(id core.NodeID) bool {
 	scattered := p.partition.scatteredGroups(p.Order)
 	return len(scattered) > 0 && p.partition.groupOf[id] != scattered[0]
 }
 
-// HasRows reports whether the ring is unrolled.
+// HasRows reports whether the nodes are in rows rather than on the ring.
 func (p *Plan) HasRows() bool { return p.Pitch > 0 }

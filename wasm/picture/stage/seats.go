@@ -11,11 +11,12 @@ import (
 // partition says how cut links divide the cluster. The zero value is a network that is not divided.
 type partition struct {
 	groups     int                      // the number of groups; 0 if the network is not divided
-	lastWalled int                      // the number of nodes for which the walls hold
-	groupOf    [core.NodesMax + 1]uint8 // each node's index in Groups
+	lastWalled int                      // the highest ID that the walls apply to; later nodes are latecomers
+	groupOf    [core.NodesMax + 1]uint8 // by node ID, the index of the node's group in Plan.Groups
 }
 
-// newPartition divides a frame's nodes. The last ones, as many as latecomers, were added while links were cut.
+// newPartition finds the groups in a frame. It leaves out up to latecomers of the newest nodes, as long as none of
+// their links is cut, because they would connect all the groups into one.
 func newPartition(f *view.Frame, latecomers int) (d partition) {
 	if len(f.Links) == 0 {
 		return d
@@ -35,7 +36,7 @@ func newPartition(f *view.Frame, latecomers int) (d partition) {
 		}
 	}
 	for id := walled + 1; id <= len(f.Nodes); id++ {
-		d.groupOf[id] = d.groupOf[walled] // Its neighbour's, so that nobody changes seats.
+		d.groupOf[id] = d.groupOf[walled] // Seat a latecomer with its neighbour, so that no node changes seats.
 	}
 	return d
 }
@@ -49,8 +50,8 @@ func (d partition) sizes(count int) []int {
 	return sizes
 }
 
-// seating returns the nodes in the order of their seats. That is the order of their ids, unless a group would be
-// scattered. Then each group sits together, and the ring is turned so that as many nodes as possible keep their seats.
+// seating returns the nodes in the order of their seats. They are ordered by ID if that keeps each group together.
+// Otherwise they are sorted by group, and the ring is rotated so that as many nodes as possible keep their seats.
 func (d partition) seating(count int) []core.NodeID {
 	order := make([]core.NodeID, count)
 	for seat := range order {
@@ -75,8 +76,8 @@ func (d partition) seating(count int) []core.NodeID {
 	return best
 }
 
-// rowOrder returns the nodes in the order of their rows. That is the order of their ids, unless several groups would be scattered.
-// Then each group's rows stand together.
+// rowOrder returns the nodes in the order of their rows. They are ordered by ID, unless that would scatter more than
+// one group, in which case they are sorted by group. For a single scattered group, see Plan.IsWalledIn.
 func (d partition) rowOrder(count int) []core.NodeID {
 	order := partition{}.seating(count)
 	if len(d.scatteredGroups(order)) > 1 {
@@ -85,7 +86,7 @@ func (d partition) rowOrder(count int) []core.NodeID {
 	return order
 }
 
-// scatteredGroups returns the groups whose rows are not all neighbours.
+// scatteredGroups returns the groups whose rows are not contiguous.
 func (d partition) scatteredGroups(order []core.NodeID) (groups []uint8) {
 	var seen [core.NodesMax]bool
 	for row, id := range order {
@@ -103,7 +104,7 @@ func (d partition) sortByGroup(order []core.NodeID) {
 	slices.SortStableFunc(order, func(a, b core.NodeID) int { return cmp.Compare(d.groupOf[a], d.groupOf[b]) })
 }
 
-// groupStarts returns the seats at which another group begins, clockwise.
+// groupStarts returns the seats whose node is in a different group from the node on the previous seat.
 func (d partition) groupStarts(seating []core.NodeID) (seats []int) {
 	for seat, id := range seating {
 		if d.groupOf[id] != d.groupOf[seating[(seat+len(seating)-1)%len(seating)]] {

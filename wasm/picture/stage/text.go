@@ -7,14 +7,14 @@ import (
 	"glassraft/wasm/english"
 )
 
-// IsWide reports whether a character is Chinese, Japanese or Korean, or a full-width sign.
+// IsWide reports whether a character is Chinese, Japanese or Korean, or a full-width symbol.
 func IsWide(r rune) bool { return r >= 0x2e80 && r <= 0xd7a3 || r >= 0xff00 && r <= 0xff60 }
 
-// RegularWidth is the width of regular type, as a fraction of that of bold type.
+// RegularWidth is the width of regular text, as a fraction of the width of bold text.
 const RegularWidth = 0.94
 
-// TextWidth estimates the width of a bold text in a size of type. It does not translate. The page ships no font, so the widths
-// are those of Inter, the widest font that the style sheet names.
+// TextWidth estimates the width of bold text at a font size. The caller must translate the text first. The web app
+// ships no font, so this uses the widths of Inter, the widest font that the style sheet names.
 func TextWidth(text string, size float64) (width float64) {
 	for _, r := range text {
 		width += size * letterWidth(r)
@@ -22,7 +22,7 @@ func TextWidth(text string, size float64) (width float64) {
 	return width
 }
 
-// letterWidth returns the width of a character, as a fraction of the size of the type.
+// letterWidth returns the width of a character, as a fraction of the font size.
 func letterWidth(r rune) float64 {
 	switch {
 	case IsWide(r), strings.ContainsRune("MW@%…→←", r):
@@ -53,7 +53,8 @@ func LetterCount(text string) int {
 	return (tenths + 9) / 10
 }
 
-// Clip shortens a text to the width of limit Latin letters, but keeps its first character. It does not translate.
+// Clip shortens a text to the width of limit Latin letters, but keeps at least its first character. The caller must
+// translate the text first.
 func Clip(text string, limit int) string {
 	clipped := english.Clip(text, limit)
 	for characters := limit - 1; characters >= 2 && LetterCount(clipped) > limit; characters-- {

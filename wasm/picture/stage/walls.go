@@ -12,18 +12,18 @@ const WallWidth = 14
 
 // Plan says where the things on the stage are, in units from the upper left corner of the ring's box. It must not be changed.
 type Plan struct {
-	Scale float64 // the CSS pixels in a unit
+	Scale float64 // CSS pixels per unit
 	View  Box     // the whole picture
-	Strip Box     // the room of the requests at its top; without them it has no height
+	Strip Box     // the request strip; its height is 0 if it isn't shown
 	Table Pixel   // the table's upper left corner
 
-	Size   Size    // of the ring's box; in rows, of all that is to the left of the table
+	Size   Size    // the size of the ring's box or, in rows, of the area to the left of the table
 	Nodes  []Pixel // the centre of each node, in the order of their ids
 	Radius float64 // the radius of each node
 
-	Orbit       float64 // the shorter half axis of the oval of seats
+	Orbit       float64 // the smaller of the ring's two radii; 0 in rows
 	Pitch       float64 // the height of a row; 0 for a ring
-	TableBottom float64 // where the room below the rows begins
+	TableBottom float64 // in rows, the y coordinate at which the free space below them begins
 
 	Order []core.NodeID // the nodes in the order of the table's rows
 
@@ -36,12 +36,13 @@ type Plan struct {
 // NodeScale returns the size of the nodes as a fraction of their full size.
 func (p *Plan) NodeScale() float64 { return p.Radius / RadiusMax }
 
-// Divides reports whether a wall between groups stands between two nodes.
+// Divides reports whether two nodes are drawn in different groups, with a wall between them.
 func (p *Plan) Divides(a, b core.NodeID) bool {
 	return p.partition.groupOf[a] != p.partition.groupOf[b]
 }
 
-// newPlan seats the nodes, and builds the walls between them. Nodes don't change seats if the user has arranged some.
+// newPlan seats the nodes, and builds the walls between the groups. Once the user has dragged a node, a partition no
+// longer makes nodes change seats.
 func (m *Model) newPlan(d partition) *Plan {
 	r, a := m.ring, m.arranged
 	order := partition{}.rowOrder(m.nodes)
@@ -91,9 +92,10 @@ func (m *Model) newPlan(d partition) *Plan {
 	return p
 }
 
-// wallsOnRing returns the walls between groups that sit together. Two groups get a straight wall if it can pass between
-// the nodes. Otherwise a wall leads inwards at each border. These meet in the centre, unless one group has more than
-// half of the ring: its messages need the centre, so the other groups are closed off near the edge.
+// wallsOnRing returns the walls for a seating in which each group sits together. Two groups get one straight wall if it
+// can pass between the nodes. Otherwise a wall leads inwards from each border between two groups, and these walls meet
+// in the centre. But if a group has more than half of the seats, its messages need the centre, so the other groups are
+// enclosed near the edge instead.
 func (p *Plan) wallsOnRing(r ring, seating []core.NodeID) (walls []Segment) {
 	borders, sizes := p.partition.groupStarts(seating), p.partition.sizes(r.seats)
 	outside := max(r.radius*0.75, 18)
@@ -117,12 +119,12 @@ func (p *Plan) wallsOnRing(r ring, seating []core.NodeID) (walls []Segment) {
 	return walls
 }
 
-// straightWall returns the wall through two borders, which ends some way outside the ring. It reports whether the wall passes
-// between the nodes.
+// straightWall returns a straight wall that passes just before the seats first and second, and extends beyond the ring
+// by about outside. It also reports whether the wall misses all nodes.
 func (p *Plan) straightWall(r ring, first, second int, outside float64) (wall Segment, fits bool) {
 	between := func(seat int) Pixel { return r.position(seat-1).Towards(r.position(seat), 0.5) }
 	from, to := between(first), between(second)
-	along := Pixel{X: 1} // Two nodes have both borders in one place.
+	along := Pixel{X: 1} // With two nodes, from and to coincide and give no direction.
 	if r.seats > 2 {
 		along = from.Direction(to)
 	}
@@ -133,8 +135,8 @@ func (p *Plan) straightWall(r ring, first, second int, outside float64) (wall Se
 	return Segment{from.Plus(along, -overhang), to.Plus(along, overhang)}, !slices.ContainsFunc(p.Nodes, touches)
 }
 
-// wallsBetweenNeighbours returns walls for nodes at any positions: the edges of their Voronoi diagram that have
-// different groups on their sides.
+// wallsBetweenNeighbours returns walls for nodes at arbitrary positions: the edges of their Voronoi diagram that
+// separate different groups.
 func (p *Plan) wallsBetweenNeighbours() (walls []Segment) {
 	far := p.Size.Width + p.Size.Height
 	for i, a := range p.Nodes {
