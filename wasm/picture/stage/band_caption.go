@@ -15,7 +15,7 @@ const (
 	costBusy          = 170 // it covers one of Obstacles.Busy
 	costCrossed       = 200 // its outline or a message crosses it, which is worse than being outside
 	costPerUnitInRing = 10  // for each unit by which a count's caption extends into the ring
-	costInsideRing    = 320 // the cap on the sum of costPerUnitInRing, unless the outline crosses it
+	costInsideRing    = 320 // caps the previous penalty, unless the band's outline crosses the caption
 	costBehindWall    = 900 // a wall separates a count's caption from the node that counts
 )
 

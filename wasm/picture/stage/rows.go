@@ -7,7 +7,7 @@ import (
 )
 
 // Rows holds the sizes for the layout in which each node is to the left of its row of the table. Messages and the
-// captions of bands go further left. Package table computes these sizes.
+// captions of history bands go further left. Package table computes these sizes.
 type Rows struct {
 	Scale  float64
 	Left   float64 // the room to the left of the nodes

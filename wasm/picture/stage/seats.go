@@ -15,8 +15,9 @@ type partition struct {
 	groupOf    [core.NodesMax + 1]uint8 // by node ID, the index of the node's group in Plan.Groups
 }
 
-// newPartition finds the groups in a frame. It leaves out up to latecomers of the newest nodes, as long as none of
-// their links is cut, because they would connect all the groups into one.
+// newPartition finds the groups in a frame. latecomers is the number of nodes that were added while links were cut,
+// which are the newest nodes. They are left out as long as none of their own links is cut, because they would connect
+// all the groups into one.
 func newPartition(f *view.Frame, latecomers int) (d partition) {
 	if len(f.Links) == 0 {
 		return d

@@ -119,8 +119,8 @@ func (p *Plan) wallsOnRing(r ring, seating []core.NodeID) (walls []Segment) {
 	return walls
 }
 
-// straightWall returns a straight wall that passes just before the seats first and second, and extends beyond the ring
-// by about outside. It also reports whether the wall misses all nodes.
+// straightWall returns a straight wall between two groups, and reports whether it misses all nodes. first and second
+// are the seats at which the groups begin, and outside is roughly how far the wall extends beyond the ring.
 func (p *Plan) straightWall(r ring, first, second int, outside float64) (wall Segment, fits bool) {
 	between := func(seat int) Pixel { return r.position(seat-1).Towards(r.position(seat), 0.5) }
 	from, to := between(first), between(second)
