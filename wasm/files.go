@@ -52,7 +52,7 @@ func (p *page) addFileListeners() {
 // openPasted opens a text from the clipboard.
 func (p *page) openPasted(text string) {
 	kind := filekind.Of("", []byte(text[:min(len(text), filekind.HeadBytes)]))
-	pasted := batch{asFiles(say.Text("pasted text"), text), []filekind.File{{Kind: kind}}, filekind.Pasted}
+	pasted := fileBatch{asFiles(say.Text("pasted text"), text), []filekind.File{{Kind: kind}}, filekind.Pasted}
 	if p.useOf(pasted) == filekind.Open {
 		p.update(app.FileOpened{Name: "pasted", Content: []byte(text)})
 		return
@@ -71,23 +71,23 @@ func (p *page) chooseFile(kind string) {
 		p.fileInput = asInput(wrapElement(p.document.Call("createElement", "input")))
 		p.fileInput.SetType("file")
 		p.fileInput.Set("multiple", true)
-		p.on(p.fileInput.Underlying(), "change", func(*event) { p.openFiles(p.fileInput.Get("files"), p.choosing) })
+		p.on(p.fileInput.Underlying(), "change", func(*event) { p.openFiles(p.fileInput.Get("files"), p.pickerOrigin) })
 	}
 	switch kind {
 	case browser.ChooseChallenges:
-		p.choosing = filekind.PickedAsChallenge
+		p.pickerOrigin = filekind.PickedAsChallenge
 	case browser.ChooseClass:
-		p.choosing = filekind.PickedAsClass
+		p.pickerOrigin = filekind.PickedAsClass
 	default:
-		p.choosing = filekind.Dropped
+		p.pickerOrigin = filekind.Dropped
 	}
 	p.fileInput.Set("webkitdirectory", kind == browser.ChooseFolder)
 	p.fileInput.SetValue("") // Otherwise choosing the same file again would fire no change event.
 	p.fileInput.Click()
 }
 
-// batch holds files that have arrived together.
-type batch struct {
+// fileBatch holds files that have arrived together.
+type fileBatch struct {
 	files  js.Value        // an array of Files
 	known  []filekind.File // those whose kinds are known so far, in the same order
 	origin filekind.Origin
@@ -99,14 +99,14 @@ func (p *page) openFiles(source js.Value, origin filekind.Origin) {
 		if !ok {
 			p.update(app.Failed{Text: say.Text("The folder cannot be read.")})
 		} else if files.Length() > 0 {
-			p.identifyFiles(batch{files: files, origin: origin})
+			p.identifyFiles(fileBatch{files: files, origin: origin})
 		}
 	})
 }
 
 // identifyFiles reads the beginnings of the files, one after the other, and then uses them. It stops as soon as no
 // further kind can change their use.
-func (p *page) identifyFiles(b batch) {
+func (p *page) identifyFiles(b fileBatch) {
 	foundResults := len(b.known) > 0 && b.known[len(b.known)-1].Kind == filekind.Results
 	isDecided := foundResults || b.origin != filekind.Dropped || p.model.Grades.IsOpen()
 	if isDecided || len(b.known) == b.files.Length() {
@@ -125,12 +125,12 @@ func (p *page) identifyFiles(b batch) {
 	})
 }
 
-func (p *page) useOf(b batch) filekind.Use {
+func (p *page) useOf(b fileBatch) filekind.Use {
 	return filekind.UseOf(b.known, b.origin, p.model.Grades.IsOpen())
 }
 
 // useFiles hands files to their reader.
-func (p *page) useFiles(b batch) {
+func (p *page) useFiles(b fileBatch) {
 	switch p.useOf(b) {
 	case filekind.Open:
 		p.readFile(b.files.Index(0))
@@ -148,7 +148,7 @@ func (p *page) useFiles(b batch) {
 }
 
 // identifyArchives has the worker look into the zip archives, and then uses all files.
-func (p *page) identifyArchives(b batch) {
+func (p *page) identifyArchives(b fileBatch) {
 	var archives []any
 	var unknown []*filekind.File
 	for i := range b.known {

@@ -15,25 +15,25 @@ import (
 // iframeID is "" if the page is not in an iframe.
 var iframeID = findIframeID()
 
-func isFrame() bool { return !js.Global().Get("top").Equal(js.Global()) }
+func isInIframe() bool { return !js.Global().Get("top").Equal(js.Global()) }
 
 // findIframeID returns the ID that this iframe had before Back, Forward or a reload, or else a new one.
 func findIframeID() string {
-	if !isFrame() {
+	if !isInIframe() {
 		return ""
 	}
 	if entry, isKnown := readHistoryEntry(); isKnown {
 		return entry.Iframe
 	}
-	if place := describeIframePlace(); place != "" { // A reload of the page around it may empty the entry.
+	if place := describeIframePosition(); place != "" { // A reload of the page around it may empty the entry.
 		return fmt.Sprint(".", crc32.ChecksumIEEE([]byte(place+" "+addressOf(js.Global()))))
 	}
 	return "." + newTabID()
 }
 
-// describeIframePlace returns the page around this iframe, and its position and id there. It returns "" if that page is on another origin,
+// describeIframePosition returns the page around this iframe, and its position and id there. It returns "" if that page is on another origin,
 // unless player.js has put both into the iframe's name.
-func describeIframePlace() string {
+func describeIframePosition() string {
 	window := js.Global()
 	if name := window.Get("name").String(); strings.HasPrefix(name, "glassraft-player ") {
 		return name

@@ -55,7 +55,7 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		msg = app.Act{ID: action.ID(target.GetAttribute("data-down"))}
 	case pressed && target.HasAttribute("data-act"):
 		msg = clickMessage(target)
-	case p.leadsOn(name) && host.Call("readOn").Bool():
+	case p.advancesLesson(name) && host.Call("readOn").Bool():
 		e.PreventDefault()
 		return
 	case e.Get("repeat").Truthy() && p.model.Dispatcher.ActionFor(name).ID == action.MakeMove:
@@ -69,8 +69,8 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	p.update(msg)
 }
 
-// leadsOn reports whether a key stands for the main button of a lesson. At a question, some of these keys have no action.
-func (p *page) leadsOn(key string) bool {
+// advancesLesson reports whether a key stands for the main button of a lesson. At a question, some of these keys have no action.
+func (p *page) advancesLesson(key string) bool {
 	if !p.model.Lessons.HasLesson() {
 		return false
 	}

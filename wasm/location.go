@@ -20,10 +20,10 @@ type historyEntry struct {
 	Link   string `json:"link,omitempty"`   // the fragment that an iframe was given
 }
 
-// showLocation brings the address and the browser's history up to date. Another page gets a new entry, and a step replaces the
+// syncLocation brings the address and the browser's history up to date. Another page gets a new entry, and a step replaces the
 // current one. An iframe adds no entries, because its history is that of the page around it. It moves its link from the address into
 // the entry, because a browser would ignore the same link a second time.
-func (p *page) showLocation() {
+func (p *page) syncLocation() {
 	if !p.started || p.pending != nil || p.pendingPopStates > 0 || p.model.Navigation.IsLoading() {
 		return
 	}
@@ -37,7 +37,7 @@ func (p *page) showLocation() {
 	}
 	address, _, _ := strings.Cut(p.window.Location().Href(), "#")
 	entry := historyEntry{Location: at, Iframe: iframeID}
-	if isFrame() {
+	if isInIframe() {
 		old, _ := readHistoryEntry()
 		method, entry.Link = "replaceState", cmp.Or(readFragment(), old.Link)
 	} else if at.Fragment != "" {
@@ -51,8 +51,8 @@ func (p *page) showLocation() {
 	}
 }
 
-// followHistory opens the current entry of the browser's history, after Back, Forward or a new link.
-func (p *page) followHistory() {
+// onPopState opens the current entry of the browser's history, after Back, Forward or a new link.
+func (p *page) onPopState() {
 	entry, isKnown := readHistoryEntry()
 	fragment := readFragment()
 	// The address of a teacher's lesson names its start. Entering it again keeps the reader's place, like a reload.
@@ -66,7 +66,7 @@ func (p *page) followHistory() {
 		p.location = nil
 		if !isKnown && fragment != "" {
 			p.update(app.OpenLink{Fragment: fragment})
-		} else if isKnown || !isFrame() {
+		} else if isKnown || !isInIframe() {
 			p.update(app.Return(entry.Location))
 		}
 	})
@@ -77,7 +77,7 @@ func readHistoryEntry() (historyEntry, bool) {
 	var entry historyEntry
 	err := json.Unmarshal([]byte(js.Global().Get("history").Get("state").String()), &entry)
 	isOurs := entry.Fragment == readFragment()
-	if isFrame() {
+	if isInIframe() {
 		isOurs = entry.Iframe != "" && readFragment() == ""
 	}
 	if err != nil || !isOurs {

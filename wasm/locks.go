@@ -16,8 +16,8 @@ const lockWaitMs = 5_000
 
 // runLocks are the Web Locks that this tab holds.
 type runLocks struct {
-	current runLock // the lock of the open run
-	spare   runLock // the lock of a run that is being opened
+	current   runLock // the lock of the open run
+	tentative runLock // the lock of a run that is being opened
 }
 
 // runLock is the Web Lock of a run.
@@ -38,16 +38,16 @@ func (p *page) switchLock(id string) {
 	}
 	held.current = runLock{run: id}
 	_ = writeStorage("sessionStorage", tabKey, id)
-	if held.spare.run == id {
-		held.current, held.spare = held.spare, runLock{}
+	if held.tentative.run == id {
+		held.current, held.tentative = held.tentative, runLock{}
 		return
 	}
 	if locks := js.Global().Get("navigator").Get("locks"); locks.Truthy() {
 		p.requestLock(locks, id, map[string]any{}, func(bool) {
-			if held.spare.run == id && held.current.run == id {
-				held.current, held.spare = held.spare, runLock{}
+			if held.tentative.run == id && held.current.run == id {
+				held.current, held.tentative = held.tentative, runLock{}
 			}
-			p.releaseSpareLock()
+			p.releaseTentativeLock()
 		})
 	}
 }
@@ -70,11 +70,11 @@ func (p *page) unlockWhileCached() {
 	})
 }
 
-// releaseSpareLock releases a lock that was acquired for a run that did not become the current one.
-func (p *page) releaseSpareLock() {
-	if held := &p.locks; held.spare.release.Truthy() {
-		held.spare.release.Invoke()
-		held.spare = runLock{}
+// releaseTentativeLock releases a lock that was acquired for a run that did not become the current one.
+func (p *page) releaseTentativeLock() {
+	if held := &p.locks; held.tentative.release.Truthy() {
+		held.tentative.release.Invoke()
+		held.tentative = runLock{}
 	}
 }
 
@@ -117,7 +117,7 @@ func (p *page) requestLock(locks js.Value, id string, options map[string]any, do
 		executor := js.FuncOf(func(_ js.Value, args []js.Value) any { release = args[0]; return nil })
 		held := js.Global().Get("Promise").New(executor)
 		executor.Release()
-		p.locks.spare = runLock{id, release}
+		p.locks.tentative = runLock{id, release}
 		p.guard(func() { answer(true) })
 		return held
 	})

@@ -59,8 +59,8 @@ func (p *page) continuePending(late func() bool) {
 		return
 	}
 	host.Call("hidePending")
-	waiting := p.waiting
-	p.pending, p.waiting, p.lastFrameTime = nil, nil, 0
+	waiting := p.afterPending
+	p.pending, p.afterPending, p.lastFrameTime = nil, nil, 0
 	p.reportIfPanic(update.Err)
 	p.requestFrame()
 	for _, do := range waiting {
@@ -71,7 +71,7 @@ func (p *page) continuePending(late func() bool) {
 // whenIdle calls do as soon as no update is pending.
 func (p *page) whenIdle(do func()) {
 	if p.pending != nil {
-		p.waiting = append(p.waiting, do)
+		p.afterPending = append(p.afterPending, do)
 		return
 	}
 	do()

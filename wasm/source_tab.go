@@ -18,8 +18,8 @@ type sourceTab struct {
 	update, request js.Func // what source-client.js calls Page; undefined until the tab has been open
 }
 
-// showSource brings the tab Source up to date, if it is open.
-func (p *page) showSource() {
+// syncSourceTab brings the tab Source up to date, if it is open.
+func (p *page) syncSourceTab() {
 	s, wasOpen := &p.source, p.source.isOpen
 	s.isOpen = p.model.Source.IsOpen()
 	if !s.isOpen {

@@ -70,14 +70,14 @@ func (p *page) startSearch(request browser.StartSearch) {
 
 // findLosingMove implements browser.FindLosingMove. Unless the player has asked for the search, it downloads nothing and shows no failure.
 func (p *page) findLosingMove(e browser.FindLosingMove) {
-	if p.deadEndAborter.Truthy() {
-		p.deadEndAborter.Call("abort")
+	if p.losingMoveController.Truthy() {
+		p.losingMoveController.Call("abort")
 	}
 	if e.Result == "" {
 		return
 	}
-	p.deadEndAborter = js.Global().Get("AbortController").New()
-	signal := p.deadEndAborter.Get("signal")
+	p.losingMoveController = js.Global().Get("AbortController").New()
+	signal := p.losingMoveController.Get("signal")
 	done := func(answer js.Value, errText string) {
 		if signal.Get("aborted").Bool() {
 			return
@@ -105,14 +105,14 @@ const checkTimeMaxMs = 60_000
 
 // checkDraft implements browser.CheckDraft.
 func (p *page) checkDraft(text string) {
-	if p.checkAborter.Truthy() {
-		p.checkAborter.Call("abort")
+	if p.checkController.Truthy() {
+		p.checkController.Call("abort")
 	}
 	if text == "" {
 		return
 	}
 	aborter := js.Global().Get("AbortController").New()
-	p.checkAborter = aborter
+	p.checkController = aborter
 	finish := func(answer []byte, errText say.Text) {
 		if !aborter.Get("signal").Get("aborted").Bool() {
 			aborter.Call("abort")

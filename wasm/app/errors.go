@@ -16,17 +16,17 @@ import (
 // showError passes the error of a refused message to the part that shows it.
 func (m *Model) showError(msg Msg, err error) {
 	_, panicked := errors.AsType[*transaction.Panic](err)
-	about, _ := errors.AsType[core.ArgumentError](err)
+	argErr, _ := errors.AsType[core.ArgumentError](err)
 	switch {
 	case panicked, errors.Is(err, link.ErrBroken):
 		return // A notice already shows this error.
 	case m.Dialogs.IsOpen() && submitsDialog(msg):
 		m.Dialogs.ShowError(err)
 		return
-	case about.Argument == command.RequestField:
+	case argErr.Argument == command.RequestField:
 		m.Commands.ShowRequestError(err)
-	case about.Argument == editor.Field:
-		m.Editor.ShowError(about.Err)
+	case argErr.Argument == editor.Field:
+		m.Editor.ShowError(argErr.Err)
 	}
 	m.Notices.Fail(err)
 }

@@ -14,13 +14,13 @@ const (
 // FaultSeed returns the seed of the random faults that the dialog starts. Rough faults get the first one that brings a crash or a cut soon.
 func FaultSeed(c *core.Cluster, level schedule.Hostility, duration core.Time) uint64 {
 	w := schedule.Weather{Hostility: level, Seed: 1, Until: c.Now() + duration}
-	for level == schedule.Rough && w.Seed < seedsMax && !strikesSoon(c, w) {
+	for level == schedule.Rough && w.Seed < seedsMax && !hasEarlyFault(c, w) {
 		w.Seed++
 	}
 	return w.Seed
 }
 
-func strikesSoon(start *core.Cluster, w schedule.Weather) bool {
+func hasEarlyFault(start *core.Cluster, w schedule.Weather) bool {
 	c, err := start.Clone()
 	for i := 0; err == nil && i < trialEventsMax; i++ {
 		e, ok := schedule.Options{Weather: w}.Next(c)

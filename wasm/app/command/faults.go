@@ -28,7 +28,7 @@ func (m *Model) faultActions() []action.Action {
 		{
 			ID: action.SetFaults, Label: "Faults and clients …", SubmitLabel: "Set",
 			Help: "Make the network slow or lossy, let random faults happen, or add simulated clients",
-			Fields: append(linkFields(func(action.Values) action.Values { return linkValues(m.chosenLink()) }),
+			Fields: append(linkFields(func(action.Values) action.Values { return linkValues(m.baseLink()) }),
 				action.Field{
 					Name: "level", Label: "Random faults", Kind: action.SelectField,
 					Default: func() string { return m.hostility().String() },
@@ -42,7 +42,7 @@ func (m *Model) faultActions() []action.Action {
 		{
 			ID: action.EndFaults, Label: "End the faults", Help: "End the random faults, and give the network its usual settings",
 			Enabled: func() bool {
-				return m.HasRandomFaults() || m.chosenLink() != m.linkAfterFaults()
+				return m.HasRandomFaults() || m.baseLink() != m.linkAfterFaults()
 			},
 			Commands: m.endFaults,
 		},
@@ -61,7 +61,7 @@ func (m *Model) linkAfterFaults() core.Link {
 // endFaults calms the network down. Single links that are faster than the others stay so.
 func (m *Model) endFaults(action.Values) ([]script.Action, error) {
 	c, usual := m.session.History().Cluster(), m.linkAfterFaults()
-	commands, err := m.calmDown(usual)
+	commands, err := m.repairCommands(usual)
 	isReset := c.UsualLink() != usual // Setting the usual link resets the others.
 	for _, id := range c.LinksApart() {
 		own, _, _ := c.Link(id) // Both nodes exist.
@@ -133,10 +133,10 @@ func (m *Model) setFaults(v action.Values) ([]script.Action, error) {
 	if v["level"] == m.hostility().String() && v["for"] == m.faultSeconds() {
 		return nil, nil // Starting the faults again would change their seed and their end.
 	}
-	level, inLevel := schedule.ParseHostility(v["level"])
-	duration, inDuration := action.ParseAmount(v, "for", action.TimeUnits(second), second/10, faultTimeMax)
+	level, levelErr := schedule.ParseHostility(v["level"])
+	duration, durationErr := action.ParseAmount(v, "for", action.TimeUnits(second), second/10, faultTimeMax)
 	faults := script.SetWeather{Hostility: level, For: duration, CompactAfter: m.session.Weather().CompactAfter}
-	if err := cmp.Or(inLevel, inDuration); err != nil {
+	if err := cmp.Or(levelErr, durationErr); err != nil {
 		return nil, err
 	}
 	faults.Seed = FaultSeed(m.session.History().Cluster(), level, duration)
@@ -145,18 +145,18 @@ func (m *Model) setFaults(v action.Values) ([]script.Action, error) {
 
 // setNetwork ends the random faults, and applies the user's edits to every link. Single links keep their other settings.
 func (m *Model) setNetwork(v action.Values) ([]script.Action, error) {
-	c, shown := m.session.History().Cluster(), linkValues(m.chosenLink())
-	usual, err := editLink(m.chosenLink(), shown, v)
+	c, shown := m.session.History().Cluster(), linkValues(m.baseLink())
+	usual, err := editLink(m.baseLink(), shown, v)
 	if err != nil {
 		return nil, err
 	}
-	commands, err := m.calmDown(usual)
+	commands, err := m.repairCommands(usual)
 	if c.UsualLink() == usual {
 		return commands, err
 	}
 	for _, id := range c.LinksApart() { // Setting the usual link has reset them.
-		own, inRange := editLink(m.linkSettings(id), shown, v)
-		if inRange != nil { // One edited latency has passed the link's other one, which moves along.
+		own, rangeErr := editLink(m.linkSettings(id), shown, v)
+		if rangeErr != nil { // One edited latency has passed the link's other one, which moves along.
 			edited := own.LatencyMax
 			if edited == m.linkSettings(id).LatencyMax {
 				edited = own.LatencyMin
@@ -170,8 +170,8 @@ func (m *Model) setNetwork(v action.Values) ([]script.Action, error) {
 	return commands, err
 }
 
-// calmDown ends the random faults, repairs what they have broken, and gives the network these settings.
-func (m *Model) calmDown(link core.Link) ([]script.Action, error) {
+// repairCommands ends the random faults, repairs what they have broken, and gives the network these settings.
+func (m *Model) repairCommands(link core.Link) ([]script.Action, error) {
 	c := m.session.History().Cluster()
 	var repairs []core.Event
 	if c.UsualLink() != link {

@@ -36,8 +36,8 @@ func linkValues(l core.Link) action.Values {
 	return v
 }
 
-// chosenLink returns the network's settings, apart from what random faults have done to them.
-func (m *Model) chosenLink() core.Link {
+// baseLink returns the network's settings, apart from what random faults have done to them.
+func (m *Model) baseLink() core.Link {
 	if m.HasRandomFaults() {
 		return m.session.History().Config().Link
 	}
@@ -85,8 +85,8 @@ func (m *Model) setLinkQuality(v action.Values) ([]script.Action, error) {
 	ids, err := parseLinkIDs(v)
 	var events []core.Event
 	for _, id := range ids {
-		link, inLink := editLink(m.linkSettings(id), m.currentLinkValues(v), v)
-		events, err = append(events, core.SetLink{From: id.From, To: id.To, Link: link}), cmp.Or(err, inLink)
+		link, linkErr := editLink(m.linkSettings(id), m.currentLinkValues(v), v)
+		events, err = append(events, core.SetLink{From: id.From, To: id.To, Link: link}), cmp.Or(err, linkErr)
 	}
 	if err != nil {
 		return nil, err

@@ -49,7 +49,7 @@ func (m *Model) memberActions() []action.Action {
 					Options: func() []action.Option { return m.nodeOptions(isUp) },
 					Default: m.leaderValue,
 				},
-				{Name: "changes", Label: "Changes", Required: true, Default: m.replacement, Hint: "v adds a voter, l a learner, r removes: r1 v4. New nodes are started"},
+				{Name: "changes", Label: "Changes", Required: true, Default: m.defaultChanges, Hint: "v adds a voter, l a learner, r removes: r1 v4. New nodes are started"},
 				{
 					Name:    "transition",
 					Label:   "Use a joint configuration",
@@ -72,8 +72,8 @@ func (m *Model) memberActions() []action.Action {
 	}
 }
 
-// replacement returns a change that replaces the last node by a new one.
-func (m *Model) replacement() string {
+// defaultChanges returns a change that replaces the last node by a new one.
+func (m *Model) defaultChanges() string {
 	last := len(m.session.Frame.Nodes)
 	return fmt.Sprintf("r%d v%d", last, last+1)
 }

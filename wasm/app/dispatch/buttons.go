@@ -18,11 +18,11 @@ type Button struct {
 
 // Button returns what an entry offers now: its own action, or an opposite.
 func (m *Model) Button(e action.Entry) Button {
-	own := m.aimAtTarget(e.ID)
+	own := m.buttonFor(e.ID)
 	own.Action.Label = cmp.Or(e.Label, own.Action.Label)
 	own.Arg = cmp.Or(e.Arg, own.Arg)
 	for _, id := range e.Opposites {
-		if opposite := m.aimAtTarget(id); opposite.Enabled && m.replaces(&opposite, &own) {
+		if opposite := m.buttonFor(id); opposite.Enabled && m.replaces(&opposite, &own) {
 			return opposite
 		}
 	}
@@ -39,8 +39,8 @@ func (m *Model) replaces(opposite, own *Button) bool {
 	return !asksForNode || !own.Enabled
 }
 
-// aimAtTarget returns the button of an action, with the target as its argument if it would otherwise ask for a node.
-func (m *Model) aimAtTarget(id action.ID) Button {
+// buttonFor returns the button of an action, with the target as its argument if it would otherwise ask for a node.
+func (m *Model) buttonFor(id action.ID) Button {
 	a, ok := m.ByID(id)
 	b := Button{Action: a, Enabled: ok && a.Enabled()}
 	if n, ok := m.Target(); ok && a.AppliesTo != nil {

@@ -52,7 +52,7 @@ func (m *Model) ActionFor(key string) action.Invocation {
 	case handled:
 		return act
 	}
-	for _, a := range m.table {
+	for _, a := range m.actions {
 		if key != "" && (a.Key == key || a.AltKey == key) {
 			return action.Invocation{ID: a.ID}
 		}
