@@ -13,14 +13,16 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// The model decides what the menu of the bar holds. Its position in the window and the focus are known only to the browser.
+// The model decides what the bar's menu contains. This file handles the menu's position and the keyboard focus, which
+// only the browser knows.
 
 const (
 	barMenu       = "[data-root=actions]"
 	barMenuButton = "[data-root=context] [aria-haspopup]"
 )
 
-// onRightClick opens the bar's menu at the pointer. Screens without the bar keep the browser's own menu.
+// onRightClick opens the bar's menu at the pointer. Outside the stage, or if the bar is hidden, the browser shows its
+// own context menu.
 func (p *page) onRightClick(e *dom.MouseEvent, target *element) {
 	button := p.querySelector(barMenuButton)
 	hasBar := button != nil && button.OffsetWidth() > 0
@@ -28,7 +30,7 @@ func (p *page) onRightClick(e *dom.MouseEvent, target *element) {
 		return
 	}
 	e.PreventDefault()
-	p.drag = dragState{} // A long press of a finger has begun a drag.
+	p.drag = dragState{} // On a touch screen, the long press that opens the menu has also started a drag.
 	var click app.RightClick
 	if node := closest(target, "[data-act="+string(action.SelectNode)+"]"); node != nil {
 		click.Node, _ = action.ParseNode(node.GetAttribute("data-arg"))
@@ -43,23 +45,23 @@ func (p *page) placeBarMenuAbove(button *element) {
 	p.placeBarMenu(fmt.Sprintf("%.0fpx - 50%%", box.Left()+box.Width()/2), fmt.Sprintf("%.0fpx - 100%% - 8px", box.Top()))
 }
 
-// placeBarMenu sets the menu's upper left corner, as CSS sums in which 100% is the menu's size. The style sheet keeps the
-// menu inside the window.
+// placeBarMenu sets the menu's upper left corner. left and top are CSS expressions such as "40px - 50%", where
+// percentages refer to the menu's own size. The style sheet keeps the menu inside the window.
 func (p *page) placeBarMenu(left, top string) {
 	style := p.querySelector(barMenu).Get("style")
 	style.Call("setProperty", "--left", left)
 	style.Call("setProperty", "--top", top)
 }
 
-// focusBarMenuButton takes the focus out of the menu before that closes.
+// focusBarMenuButton moves the focus to the button that opens the menu. Call it before the menu closes.
 func (p *page) focusBarMenuButton() {
 	if button := p.querySelector(barMenuButton); button != nil {
 		button.Focus()
 	}
 }
 
-// handleBarMenuKey handles the keys of the open menu, and reports whether the key was one of them. The page's shortcuts
-// close the menu.
+// handleBarMenuKey handles a key while the bar's menu is open, and reports whether the menu consumed it. One of the
+// page's shortcuts closes the menu, and is left for the caller to handle.
 func (p *page) handleBarMenuKey(e *dom.KeyboardEvent, name string, target *element) bool {
 	if p.model.Dialogs.Menu != action.BarMenu {
 		return false
@@ -83,7 +85,7 @@ func (p *page) handleBarMenuKey(e *dom.KeyboardEvent, name string, target *eleme
 	return true
 }
 
-// moveBarMenuFocus focuses the item to which a key leads. The arrows wrap around.
+// moveBarMenuFocus moves the focus within the menu for an arrow key, Home or End. The arrow keys wrap around.
 func (p *page) moveBarMenuFocus(key string, from *element) {
 	var items []js.Value
 	buttons := p.document.Call("querySelectorAll", barMenu+" button")

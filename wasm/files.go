@@ -18,7 +18,7 @@ const fileBytesMax = 64 << 20
 
 // addFileListeners opens files that are dropped on the page, and text that is pasted into it.
 func (p *page) addFileListeners() {
-	// The drop zone is a popover, so that it also covers an open dialog. A drag without a next target has left the page.
+	// The drop zone is a popover, so that it also covers an open dialog.
 	zone := p.querySelector("#drop-zone").Underlying()
 	p.on(p.document, "dragover", func(e *event) {
 		e.PreventDefault()
@@ -27,6 +27,7 @@ func (p *page) addFileListeners() {
 		}
 	})
 	p.on(p.document, "dragleave", func(e *event) {
+		// Without a relatedTarget, the drag has left the page.
 		if e.Underlying().Get("relatedTarget").IsNull() {
 			zone.Call("togglePopover", false)
 		}
@@ -60,12 +61,12 @@ func (p *page) openPasted(text string) {
 	p.useFiles(pasted)
 }
 
-// asFiles returns an array with one file.
+// asFiles returns a JavaScript array that holds one File with the given name and content.
 func asFiles(name, text string) js.Value {
 	return js.ValueOf([]any{js.Global().Get("File").New([]any{text}, name)})
 }
 
-// chooseFile opens the browser's file picker. kind is that of browser.ChooseFile.
+// chooseFile opens the browser's file picker. kind is the Kind of a browser.ChooseFile request.
 func (p *page) chooseFile(kind string) {
 	if p.fileInput == nil {
 		p.fileInput = asInput(wrapElement(p.document.Call("createElement", "input")))
@@ -86,14 +87,14 @@ func (p *page) chooseFile(kind string) {
 	p.fileInput.Click()
 }
 
-// fileBatch holds files that have arrived together.
+// fileBatch holds files that were dropped, picked or pasted together.
 type fileBatch struct {
 	files  js.Value        // an array of Files
-	known  []filekind.File // those whose kinds are known so far, in the same order
+	known  []filekind.File // the names and kinds of the files identified so far, in the same order
 	origin filekind.Origin
 }
 
-// openFiles opens the files of a drop or of the file picker.
+// openFiles opens dropped or picked files. source is the drop's DataTransfer or the file picker's FileList.
 func (p *page) openFiles(source js.Value, origin filekind.Origin) {
 	p.whenSettled(host.Call("listFiles", source), func(files js.Value, ok bool) {
 		if !ok {
@@ -104,8 +105,8 @@ func (p *page) openFiles(source js.Value, origin filekind.Origin) {
 	})
 }
 
-// identifyFiles reads the beginnings of the files, one after the other, and then uses them. It stops as soon as no
-// further kind can change their use.
+// identifyFiles detects each file's kind from its first bytes, one file at a time, and then calls useFiles. It skips
+// the remaining files once their kinds can no longer affect what useFiles does.
 func (p *page) identifyFiles(b fileBatch) {
 	foundResults := len(b.known) > 0 && b.known[len(b.known)-1].Kind == filekind.Results
 	isDecided := foundResults || b.origin != filekind.Dropped || p.model.Grades.IsOpen()
@@ -116,7 +117,7 @@ func (p *page) identifyFiles(b fileBatch) {
 	file := b.files.Index(len(b.known))
 	p.whenSettled(file.Call("slice", 0, filekind.HeadBytes).Call("arrayBuffer"), func(buffer js.Value, ok bool) {
 		var head []byte
-		if ok { // Otherwise the file's reader says what is wrong.
+		if ok { // Ignore errors here: they are reported when the file is read in full.
 			head = bytesFromJS(buffer)
 		}
 		name := file.Get("name").String()
@@ -129,7 +130,7 @@ func (p *page) useOf(b fileBatch) filekind.Use {
 	return filekind.UseOf(b.known, b.origin, p.model.Grades.IsOpen())
 }
 
-// useFiles hands files to their reader.
+// useFiles opens the files as a run, as etcd logs or for grading, depending on their kinds and origin.
 func (p *page) useFiles(b fileBatch) {
 	switch p.useOf(b) {
 	case filekind.Open:
@@ -147,7 +148,7 @@ func (p *page) useFiles(b fileBatch) {
 	}
 }
 
-// identifyArchives has the worker look into the zip archives, and then uses all files.
+// identifyArchives asks the worker what kind of files each zip archive contains, and then calls useFiles again.
 func (p *page) identifyArchives(b fileBatch) {
 	var archives []any
 	var unknown []*filekind.File

@@ -9,8 +9,8 @@ import (
 	"syscall/js"
 )
 
-// All iframes of a tab share its sessionStorage, even those on different pages. So each appends its own ID to its keys.
-// The ID is kept in the iframe's entry in the browser's history.
+// All iframes in a browser tab share its sessionStorage, even those on different host pages, so each iframe appends its
+// own ID to its storage keys. The ID is stored in the iframe's entry in the browser's history.
 
 // iframeID is "" if the page is not in an iframe.
 var iframeID = findIframeID()
@@ -25,14 +25,16 @@ func findIframeID() string {
 	if entry, isKnown := readHistoryEntry(); isKnown {
 		return entry.Iframe
 	}
-	if place := describeIframePosition(); place != "" { // A reload of the page around it may empty the entry.
+	if place := describeIframePosition(); place != "" {
+		// Reloading the host page may clear the history entry, so derive an ID that will be the same afterwards.
 		return fmt.Sprint(".", crc32.ChecksumIEEE([]byte(place+" "+addressOf(js.Global()))))
 	}
 	return "." + newTabID()
 }
 
-// describeIframePosition returns the page around this iframe, and its position and id there. It returns "" if that page is on another origin,
-// unless player.js has put both into the iframe's name.
+// describeIframePosition returns a string that identifies this iframe across reloads. It is the name that player.js
+// gave the iframe, or else consists of the iframe's index, the host page's URL and the iframe's id attribute. Without
+// such a name, it is "" if the host page is on another origin or is itself in an iframe.
 func describeIframePosition() string {
 	window := js.Global()
 	if name := window.Get("name").String(); strings.HasPrefix(name, "glassraft-player ") {

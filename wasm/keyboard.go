@@ -55,11 +55,12 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		msg = app.Act{ID: action.ID(target.GetAttribute("data-down"))}
 	case pressed && target.HasAttribute("data-act"):
 		msg = clickMessage(target)
+	// If some of the lesson's narration is still out of sight, scroll to it instead of advancing.
 	case p.advancesLesson(name) && host.Call("readOn").Bool():
 		e.PreventDefault()
 		return
 	case e.Get("repeat").Truthy() && p.model.Dispatcher.ActionFor(name).ID == action.MakeMove:
-		return // By now, the held letter stands for another move.
+		return // Ignore auto-repeat: after a move, the same letter selects a different move.
 	case p.model.Dispatcher.Handles(name):
 		msg = app.Key{Key: name}
 	default:
@@ -69,7 +70,8 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	p.update(msg)
 }
 
-// advancesLesson reports whether a key stands for the main button of a lesson. At a question, some of these keys have no action.
+// advancesLesson reports whether a key is a shortcut for the lesson's main button. That includes keys such as Space
+// while a question is open, although they have no action then.
 func (p *page) advancesLesson(key string) bool {
 	if !p.model.Lessons.HasLesson() {
 		return false
@@ -94,7 +96,7 @@ var slideKeys = map[string]string{
 	"End":        "1000000",
 }
 
-// scrollKeys says how far each key scrolls the diagram while that has the focus.
+// scrollKeys says how far each key scrolls the diagram while the diagram has the focus.
 var scrollKeys = map[string]app.ScrollDiagram{
 	"ArrowLeft":  {X: -120},
 	"ArrowRight": {X: 120},
@@ -156,7 +158,8 @@ func isTextField(target *element) bool {
 	return false
 }
 
-// isPageKeyInInput reports whether a clicker's key was pressed in a field of one line, which has no use for it.
+// isPageKeyInInput reports whether Page Up or Page Down was pressed in a single-line field. Presentation remotes send
+// these keys, and such a field has no use for them.
 func isPageKeyInInput(key string, target *element) bool {
 	return target.TagName() == "INPUT" && (key == "PageDown" || key == "PageUp")
 }
@@ -168,8 +171,8 @@ func overflowsHorizontally(e *element) bool {
 
 func isHorizontalArrow(key string) bool { return key == "ArrowLeft" || key == "ArrowRight" }
 
-// scrollsWithArrows reports whether the left and right arrow keys scroll an element. They scroll any
-// overflowing region except the tab Source, which has the focus while the user steps.
+// scrollsWithArrows reports whether the left and right arrow keys scroll an element. They scroll any overflowing region
+// except the Source tab, where they must keep stepping through the run.
 func scrollsWithArrows(e *element) bool {
 	return overflowsHorizontally(e) && e.HasAttribute("data-root") && e.GetAttribute("data-root") != "source"
 }

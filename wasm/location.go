@@ -13,16 +13,18 @@ import (
 	"glassraft/wasm/app/navigation"
 )
 
-// historyEntry is the state of an entry in the browser's history. An entry without one is a newly opened link.
+// historyEntry is what the page stores in history.state. An entry without this state is a newly opened link.
 type historyEntry struct {
 	navigation.Location
 	Iframe string `json:"iframe,omitempty"` // see iframeID
-	Link   string `json:"link,omitempty"`   // the fragment that an iframe was given
+	Link   string `json:"link,omitempty"`   // the URL fragment with which an iframe was opened
 }
 
-// syncLocation brings the address and the browser's history up to date. Another page gets a new entry, and a step replaces the
-// current one. An iframe adds no entries, because its history is that of the page around it. It moves its link from the address into
-// the entry, because a browser would ignore the same link a second time.
+// syncLocation updates the URL and the browser's history to match the model. Going somewhere else, such as to another
+// lesson, adds a history entry. Moving within a lesson replaces the current entry.
+//
+// An iframe never adds entries, because it shares its host page's history. It also moves its fragment from the URL into
+// the entry. Otherwise the browser would ignore a second attempt to open the same link in the iframe.
 func (p *page) syncLocation() {
 	if !p.started || p.pending != nil || p.pendingPopStates > 0 || p.model.Navigation.IsLoading() {
 		return
@@ -44,7 +46,7 @@ func (p *page) syncLocation() {
 		address += "#" + at.Fragment
 	}
 	state, _ := json.Marshal(entry) // It has only plain fields.
-	// A browser refuses too many calls in a short time. The next drawing then tries again.
+	// Browsers limit the rate of these calls. If this one throws, the next draw tries again.
 	thrown := catchException(func() { js.Global().Get("history").Call(method, string(state), "", address) })
 	if thrown.IsUndefined() {
 		p.location = &at
@@ -55,7 +57,8 @@ func (p *page) syncLocation() {
 func (p *page) onPopState() {
 	entry, isKnown := readHistoryEntry()
 	fragment := readFragment()
-	// The address of a teacher's lesson names its start. Entering it again keeps the reader's place, like a reload.
+	// A link to a teacher's own lesson points to its start, not to the current step. If the reader enters the same URL
+	// again, stay at the current step, as a reload does.
 	isSameAddress := p.location != nil && p.location.Fragment == fragment
 	if !isKnown && isSameAddress && link.IsLesson(fragment) {
 		entry.Location, isKnown = *p.location, true
@@ -72,7 +75,8 @@ func (p *page) onPopState() {
 	})
 }
 
-// readHistoryEntry returns the state of the current entry, or false if the page hasn't been there yet.
+// readHistoryEntry returns the state of the browser's current history entry, or false if the page hasn't written a
+// state for this URL yet.
 func readHistoryEntry() (historyEntry, bool) {
 	var entry historyEntry
 	err := json.Unmarshal([]byte(js.Global().Get("history").Get("state").String()), &entry)

@@ -9,7 +9,8 @@ import (
 	"glassraft/wasm/app/autosave"
 )
 
-// Web Locks tell a tab that another one is working on a saved run. They exist only on HTTPS and on localhost.
+// A tab holds a Web Lock on its open run, so that other tabs can tell that the run is in use. Web Locks exist only on
+// HTTPS and on localhost.
 
 // lockWaitMs is how long a reloaded page waits for the lock that it held before the reload. It shows the run meanwhile.
 const lockWaitMs = 5_000
@@ -26,8 +27,8 @@ type runLock struct {
 	release js.Value // the function that releases the lock; undefined if the lock is not held
 }
 
-// switchLock makes a run this tab's current run: it releases the lock of the previous run and holds the new one's. If
-// another tab has that lock, the request waits; autosave notices what that tab writes.
+// switchLock records a run as this tab's current run, releases the previous run's lock and acquires the new run's. If
+// another tab holds the lock, the request stays queued; meanwhile, autosave detects that tab's writes to the run.
 func (p *page) switchLock(id string) {
 	held := &p.locks
 	if held.current.run == id {
@@ -52,8 +53,8 @@ func (p *page) switchLock(id string) {
 	}
 }
 
-// unlockWhileCached gives up the run while the page is in the browser's cache, and claims it again when the page returns.
-// Safari would release the lock by itself, and say nothing.
+// unlockWhileCached adds listeners that release the run's lock when the page enters the browser's back/forward cache,
+// and claim the run again when the page is restored. Otherwise Safari would release the lock without telling us.
 func (p *page) unlockWhileCached() {
 	p.on(js.Global(), "pagehide", func(e *event) {
 		if held := p.locks.current; e.Underlying().Get("persisted").Truthy() {
@@ -78,8 +79,8 @@ func (p *page) releaseTentativeLock() {
 	}
 }
 
-// tryLock tries to acquire the lock of a run as the spare lock, and calls done with the outcome. That is false only if the browser
-// says that another tab has the lock.
+// tryLock tries to acquire a run's lock as the tentative lock, and calls done with the outcome. locked is false only if
+// another tab holds the lock, so it is true in a browser without Web Locks.
 func (p *page) tryLock(id string, done func(locked bool)) {
 	locks := js.Global().Get("navigator").Get("locks")
 	if p.locks.current.run == id || !locks.Truthy() {
@@ -98,8 +99,8 @@ func (p *page) tryLock(id string, done func(locked bool)) {
 	})
 }
 
-// requestLock requests a run's Web Lock and, if it is granted, stores it as the spare lock. It calls done once, with
-// the outcome.
+// requestLock requests a run's Web Lock and, if it is granted, stores it as the tentative lock. It calls done once,
+// with the outcome.
 func (p *page) requestLock(locks js.Value, id string, options map[string]any, done func(locked bool)) {
 	answered := false
 	answer := func(locked bool) {
@@ -124,7 +125,7 @@ func (p *page) requestLock(locks js.Value, id string, options map[string]any, do
 	// The promise settles when the lock is released, or when the request fails.
 	p.whenSettled(locks.Call("request", autosave.KeyPrefix+id, options, granted), func(reason js.Value, ok bool) {
 		granted.Release()
-		if !ok { // Any error but the timeout means that the page may not use locks.
+		if !ok { // Any error but a timeout means that locks aren't allowed here, so carry on as if we had the lock.
 			answer(reason.Get("name").String() != "TimeoutError")
 		}
 	})

@@ -13,7 +13,7 @@ import (
 // notesWindow is the connection to the window with the speaker's notes.
 type notesWindow struct {
 	channel js.Value
-	open    bool // the notes window has sent its greeting, so it is open
+	open    bool // the notes window has announced itself
 	sent    lesson.Notes
 }
 
@@ -27,7 +27,8 @@ func (p *page) listenToNotesWindow() {
 			p.notes.open, p.notes.sent = true, lesson.Notes{}
 			p.sendNotes()
 		case js.TypeObject:
-			if key := data.Get("key"); key.Type() == js.TypeString { // another open page sends its notes on this channel, too
+			// Ignore the notes that other tabs send on this channel.
+			if key := data.Get("key"); key.Type() == js.TypeString {
 				p.update(app.Key{Key: key.String()})
 			}
 		}

@@ -10,15 +10,16 @@ import (
 	"glassraft/wasm/app"
 )
 
-// An update that plays a long script runs in slices (app.Pending). Meanwhile the page keeps its last picture behind a dialog
-// (web/src/pending.js), and other messages wait.
+// An update that runs a long script is split into time slices, so that the browser stays responsive (see app.Pending).
+// Until it ends, the update is pending: nothing is redrawn, web/src/pending.js shows a progress dialog, and other
+// messages wait.
 
 const (
 	firstSliceTime = 400 * time.Millisecond // long enough that the dialog doesn't flash for a short script
 	sliceTime      = 30 * time.Millisecond
 )
 
-// lateAfter returns a function that reports whether a duration has passed.
+// lateAfter returns a function that reports whether d has passed since lateAfter was called.
 func lateAfter(d time.Duration) func() bool {
 	began := time.Now()
 	return func() bool { return time.Since(began) > d }
@@ -44,14 +45,15 @@ func (p *page) runSlice(args []js.Value) {
 	p.continuePending(lateAfter(sliceTime))
 }
 
-// finishPending completes the pending update, if there is one, and those that wait for it.
+// finishPending runs the pending update to its end, if there is one, and then the updates queued behind it.
 func (p *page) finishPending() {
 	for p.pending != nil {
 		p.continuePending(func() bool { return false })
 	}
 }
 
-// continuePending runs the pending update until late returns true. If the update ends, the page catches up.
+// continuePending runs the pending update until late returns true. If the update ends, it closes the progress dialog,
+// requests a redraw and makes the calls that whenIdle has queued.
 func (p *page) continuePending(late func() bool) {
 	update := p.pending
 	if !update.Run(late) {

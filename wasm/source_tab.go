@@ -11,21 +11,22 @@ import (
 	"glassraft/wasm/source/mirror"
 )
 
-// sourceTab is the connection to the program wasm/source, through web/src/source-client.js.
+// sourceTab is the connection to the wasm/source program, which draws the Source tab in a Web Worker. All calls go
+// through web/src/source-client.js.
 type sourceTab struct {
 	sender          mirror.Sender
-	isOpen          bool    // the last picture showed the tab
-	update, request js.Func // what source-client.js calls Page; undefined until the tab has been open
+	isOpen          bool    // the tab was open at the last draw
+	update, request js.Func // the callbacks for source-client.js; undefined until the tab is first opened
 }
 
-// syncSourceTab brings the tab Source up to date, if it is open.
+// syncSourceTab brings the Source tab up to date, if it is open.
 func (p *page) syncSourceTab() {
 	s, wasOpen := &p.source, p.source.isOpen
 	s.isOpen = p.model.Source.IsOpen()
 	if !s.isOpen {
 		s.sender.Command = mirror.Command{}
 		if !s.sender.Has(p.model.Session.History()) {
-			s.sender.Reset() // Let go of a run that has ended.
+			s.sender.Reset() // Another run is open now, so let the old one be garbage-collected.
 		}
 		return
 	}
@@ -35,8 +36,9 @@ func (p *page) syncSourceTab() {
 	host.Call("showSource", s.update, s.request, !wasOpen)
 }
 
-// nextSourceUpdate returns the next update as JSON, or nil. Its argument says whether the worker is a new one. JavaScript calls it
-// before and after a picture, and after an answer of the worker, so inside a transaction only if an update is pending.
+// nextSourceUpdate returns the next update for the Source tab's worker as JSON, or nil if there is none. args[0] is
+// true if the worker is new and needs the run from the start. JavaScript calls it before and after each draw and when
+// the worker replies, so the model can only be in the middle of a transaction if p.pending is set.
 func (p *page) nextSourceUpdate(_ js.Value, args []js.Value) (text any) {
 	p.guard(func() {
 		if args[0].Bool() {
@@ -53,7 +55,8 @@ func (p *page) nextSourceUpdate(_ js.Value, args []js.Value) (text any) {
 	return text
 }
 
-// onSourceRequest opens the run that the tab asks for, or else goes to its event, unless that belongs to a run that has ended.
+// onSourceRequest handles a request from the Source tab. If args[1] holds a saved run, it opens that run. Otherwise it
+// goes to the event whose ID is args[0], unless the run that the tab shows has since been replaced.
 func (p *page) onSourceRequest(args []js.Value) {
 	switch {
 	case args[1].Truthy():

@@ -68,7 +68,8 @@ func (p *page) startSearch(request browser.StartSearch) {
 	}
 }
 
-// findLosingMove implements browser.FindLosingMove. Unless the player has asked for the search, it downloads nothing and shows no failure.
+// findLosingMove implements browser.FindLosingMove. Unless the player has asked for the search, it runs only if the
+// worker program needs no download, and shows no error if it fails.
 func (p *page) findLosingMove(e browser.FindLosingMove) {
 	if p.losingMoveController.Truthy() {
 		p.losingMoveController.Call("abort")
@@ -100,10 +101,10 @@ func (p *page) findLosingMove(e browser.FindLosingMove) {
 	})
 }
 
-// checkTimeMaxMs ends the check of a script that would run for hours.
+// checkTimeMaxMs is the timeout of checkDraft. Without it, checking some scripts would take hours.
 const checkTimeMaxMs = 60_000
 
-// checkDraft implements browser.CheckDraft.
+// checkDraft cancels the previous check and, unless text is "", has the worker lint that lesson or challenge.
 func (p *page) checkDraft(text string) {
 	if p.checkController.Truthy() {
 		p.checkController.Call("abort")
@@ -134,8 +135,8 @@ func (p *page) checkDraft(text string) {
 	}, aborter.Get("signal"))
 }
 
-// grade has the worker grade results. kind says whether the files are "results", or the teacher's "challenges", "class" or
-// "settings". The earlier files count too, unless Grades.KeepsResults says otherwise.
+// grade has the worker grade homework. kind says what the files are: the students' "results", or the teacher's
+// "challenges", "class" roster or "settings". If Grades.KeepsResults is true, files from earlier calls are used too.
 func (p *page) grade(kind string, files js.Value) {
 	if !p.model.Grades.KeepsResults() {
 		host.Call("forgetResults", false)
@@ -161,8 +162,9 @@ func (p *page) grade(kind string, files js.Value) {
 // controller is the task's AbortController.
 type logsTask struct{ files, controller js.Value }
 
-// readLogs has the worker read logs. The worker gets the files rather than their content, so they may be of any size.
-// New logs are added to those of the open report or of the running task, and the worker starts again with all of them.
+// readLogs has the worker read etcd logs. The worker gets the files rather than their content, so they may be of any
+// size. New logs are added to those of the open report or of the running task, and the worker starts again with all of
+// them.
 func (p *page) readLogs(files js.Value) {
 	all := js.Global().Get("Array").New()
 	switch {
