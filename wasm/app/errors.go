@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/mode/lesson/editor"
 )
 
-// showError passes the error of a refused message to the part that shows it.
+// showError passes the error that a message caused to the part that shows it.
 func (m *Model) showError(msg Msg, err error) {
 	_, panicked := errors.AsType[*transaction.Panic](err)
 	argErr, _ := errors.AsType[core.ArgumentError](err)
@@ -31,7 +31,7 @@ func (m *Model) showError(msg Msg, err error) {
 	m.Notices.Fail(err)
 }
 
-// submitsDialog reports whether a message answers the open dialog.
+// submitsDialog reports whether a message submits the open dialog.
 func submitsDialog(msg Msg) bool {
 	act, _ := msg.(Act)
 	_, is := msg.(Submit)

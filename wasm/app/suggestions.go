@@ -6,7 +6,7 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// suggestionActions returns the actions for the moves that free play offers.
+// suggestionActions returns the actions for the moves that free play suggests.
 func (m *Model) suggestionActions() []action.Action {
 	return []action.Action{
 		{
@@ -31,7 +31,7 @@ func (m *Model) followSuggestion(i int) error {
 		return m.Dispatcher.Run(action.Invocation{ID: id, Arg: moves[i].Arg})
 	}
 	if value := moves[i].Value; value > 0 && m.Commands.Request == fmt.Sprintf("x=%d", value) {
-		m.Commands.SetRequest(fmt.Sprintf("x=%d", value+1)) // The bar's next write must differ from this one.
+		m.Commands.SetRequest(fmt.Sprintf("x=%d", value+1)) // Keep the user's next write distinct from this move's.
 	}
 	return m.Session.PlayMove(moves[i])
 }
