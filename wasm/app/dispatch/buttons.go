@@ -9,14 +9,14 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// Button is what an entry of the bar or a menu offers now.
+// Button is the action that an entry of the bar or of a menu currently shows.
 type Button struct {
 	Action  action.Action
 	Arg     string
 	Enabled bool
 }
 
-// Button returns what an entry offers now: its own action, or an opposite.
+// Button returns the button for an entry: the entry's own action, or one of its opposites if that applies now.
 func (m *Model) Button(e action.Entry) Button {
 	own := m.buttonFor(e.ID)
 	own.Action.Label = cmp.Or(e.Label, own.Action.Label)
@@ -29,9 +29,11 @@ func (m *Model) Button(e action.Entry) Button {
 	return own
 }
 
-// replaces reports whether an opposite that is possible takes the place of an entry's own action.
+// replaces reports whether an enabled opposite should be shown instead of the entry's own action. An opposite that
+// would have to ask for a node is shown only if the entry's own action is disabled.
 func (m *Model) replaces(opposite, own *Button) bool {
-	if opposite.Action.ID == action.Heal { // It is also possible while links are only slow.
+	// Heal is also enabled for slow links, but replaces Isolate only for cut ones.
+	if opposite.Action.ID == action.Heal {
 		return slices.ContainsFunc(m.session.Frame.Links, func(l view.Link) bool { return l.Cut })
 	}
 	_, hasTarget := m.Target()
@@ -39,7 +41,7 @@ func (m *Model) replaces(opposite, own *Button) bool {
 	return !asksForNode || !own.Enabled
 }
 
-// buttonFor returns the button of an action, with the target as its argument if it would otherwise ask for a node.
+// buttonFor returns the button for an action. If the action would ask for a node, the target becomes its argument.
 func (m *Model) buttonFor(id action.ID) Button {
 	a, ok := m.ByID(id)
 	b := Button{Action: a, Enabled: ok && a.Enabled()}

@@ -47,7 +47,8 @@ func (m *Model) ActionFor(key string) action.Invocation {
 		return action.Invocation{ID: action.BlackScreen}
 	case isDigit && act.ID == "":
 		return action.Invocation{ID: action.SelectNode, Arg: key}
-	case isPageKey && !presenting && m.session.Mode().Recording() != nil: // They scroll the report.
+	case isPageKey && !presenting && m.session.Mode().Recording() != nil:
+		// While etcd logs are open, these keys scroll the report about them.
 		return action.Invocation{}
 	case handled:
 		return act
@@ -60,14 +61,14 @@ func (m *Model) ActionFor(key string) action.Invocation {
 	return action.Invocation{}
 }
 
-// isCharacter reports whether a key is a letter, a digit or a sign.
+// isCharacter reports whether a key types a letter, a digit or a symbol.
 func isCharacter(key string) bool {
 	key = strings.TrimPrefix(key, "Shift+")
 	return len([]rune(key)) == 1 && key != " "
 }
 
-// withoutShift returns a key without Shift if the user only needs Shift to type its character: French keyboards
-// need it for digits. With letters and named keys, Shift has a meaning of its own.
+// withoutShift removes "Shift+" from a key if Shift was only needed to type the character, as for digits on a French
+// keyboard. It keeps the prefix for letters, Space and named keys, where Shift selects another shortcut.
 func withoutShift(key string) string {
 	char, shifted := strings.CutPrefix(key, "Shift+")
 	if shifted && len(char) == 1 && char != " " && strings.ToLower(char) == strings.ToUpper(char) {
