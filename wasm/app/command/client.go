@@ -73,7 +73,7 @@ func (m *Model) Recipient() core.NodeID {
 	return 0
 }
 
-// read asks for the key in the field below the stage.
+// read returns the command that reads the key in the request field.
 func (m *Model) read(action.Values) ([]script.Action, error) {
 	key, err := parseKey(m.Request)
 	if err != nil {
@@ -82,7 +82,7 @@ func (m *Model) read(action.Values) ([]script.Action, error) {
 	return action.Events(core.Read{Node: m.Recipient(), Key: key})
 }
 
-// propose sends the request in the field below the stage, and puts the next one there.
+// propose returns the command that sends the request in the request field, and advances the field from x=5 to x=6.
 func (m *Model) propose(action.Values) ([]script.Action, error) {
 	request, err := parseRequest(m.Request)
 	if err != nil {
@@ -92,7 +92,8 @@ func (m *Model) propose(action.Values) ([]script.Action, error) {
 	return action.Events(core.Propose{Node: m.Recipient(), Request: request})
 }
 
-// proposeTwice sends the request field's command twice, with a sequence number that its client hasn't used yet.
+// proposeTwice is like propose, but sends the request twice, as a client's retry would. Both copies have the same
+// client session and a new sequence number, so the state machine can detect the duplicate.
 func (m *Model) proposeTwice(action.Values) ([]script.Action, error) {
 	text, err := parseRequest(m.Request)
 	if err != nil {
@@ -112,8 +113,8 @@ func (m *Model) proposeTwice(action.Values) ([]script.Action, error) {
 	return action.Events(write, write)
 }
 
-// burstMax is the largest number of requests at once: more than a viewer can follow, but
-// still short enough for a link.
+// burstMax limits the requests of one "Write many". It is more than a user can follow, but the run still fits in a
+// link.
 const burstMax = 200
 
 func proposeBurst(v action.Values) ([]script.Action, error) {

@@ -6,12 +6,13 @@ import (
 )
 
 const (
-	firstFaultWithin = second / 2 // At the usual speed, that is almost a minute of watching.
-	seedsMax         = 100        // Even a single node crashes at once with one seed in eight.
-	trialEventsMax   = 5_000      // A seed that needs more events is skipped.
+	firstFaultWithin = second / 2 // in simulated time; almost a minute of real time at the default speed
+	seedsMax         = 100        // ample: even with a single node, one seed in eight causes an early crash
+	trialEventsMax   = 5_000      // a seed is skipped if it causes no fault within this many events
 )
 
-// FaultSeed returns the seed of the random faults that the dialog starts. Rough faults get the first one that brings a crash or a cut soon.
+// FaultSeed chooses the seed for random faults that start now. For the Rough level, it looks for the first seed that
+// causes a crash or a partition within firstFaultWithin, so that the user soon sees a fault. Other levels get seed 1.
 func FaultSeed(c *core.Cluster, level schedule.Hostility, duration core.Time) uint64 {
 	w := schedule.Weather{Hostility: level, Seed: 1, Until: c.Now() + duration}
 	for level == schedule.Rough && w.Seed < seedsMax && !hasEarlyFault(c, w) {
@@ -20,6 +21,8 @@ func FaultSeed(c *core.Cluster, level schedule.Hostility, duration core.Time) ui
 	return w.Seed
 }
 
+// hasEarlyFault runs a clone of the cluster in weather w, and reports whether a crash or a partition happens within
+// firstFaultWithin.
 func hasEarlyFault(start *core.Cluster, w schedule.Weather) bool {
 	c, err := start.Clone()
 	for i := 0; err == nil && i < trialEventsMax; i++ {

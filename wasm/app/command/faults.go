@@ -12,10 +12,10 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// ClientOperations is how often each client from "Faults and clients" writes or reads.
+// ClientOperations is the number of requests sent by each client that the "Faults and clients" dialog adds.
 const ClientOperations = 20
 
-// NoRandomFaults is the value "none" of that dialog's field "level".
+// NoRandomFaults is the value of the "level" field in the "Faults and clients" dialog when the user chooses "none".
 const NoRandomFaults = "calm"
 
 const (
@@ -49,7 +49,8 @@ func (m *Model) faultActions() []action.Action {
 	}
 }
 
-// linkAfterFaults returns the network's first settings, but no slower and no lossier than it is now.
+// linkAfterFaults returns the default link settings that endFaults restores. They are the run's initial settings,
+// except that a latency or a loss rate that is lower now stays lower.
 func (m *Model) linkAfterFaults() core.Link {
 	link, now := m.session.History().Config().Link, m.session.History().Cluster().UsualLink()
 	link.LatencyMin = min(link.LatencyMin, now.LatencyMin)
@@ -58,11 +59,12 @@ func (m *Model) linkAfterFaults() core.Link {
 	return link
 }
 
-// endFaults calms the network down. Single links that are faster than the others stay so.
+// endFaults ends the random faults, and restores the settings of linkAfterFaults. A link that is faster than those
+// settings keeps its latency.
 func (m *Model) endFaults(action.Values) ([]script.Action, error) {
 	c, usual := m.session.History().Cluster(), m.linkAfterFaults()
 	commands, err := m.repairCommands(usual)
-	isReset := c.UsualLink() != usual // Setting the usual link resets the others.
+	isReset := c.UsualLink() != usual // Changing the default link settings also resets every custom link.
 	for _, id := range c.LinksApart() {
 		own, _, _ := c.Link(id) // Both nodes exist.
 		if isReset && own.LatencyMax < usual.LatencyMax {
@@ -81,7 +83,7 @@ func (m *Model) faultLevels() []action.Option {
 	return levels
 }
 
-// faultSeconds returns how many seconds of random faults are left, or else their usual duration.
+// faultSeconds returns how many seconds of random faults are left, or the default duration if none are active.
 func (m *Model) faultSeconds() string {
 	if !m.HasRandomFaults() {
 		return "5"
@@ -117,7 +119,8 @@ func (m *Model) setFaultsAndClients(v action.Values) ([]script.Action, error) {
 	return append(commands, script.Do{Event: core.AddClients{Count: count, Options: options}}), nil
 }
 
-// clientTimeout returns a timeout that fits the members' election timeouts, as the usual 500 ms fit the usual 150 to 299 ms.
+// clientTimeout returns a client timeout of 5/3 of the members' longest election timeout, rounded up to 100 ms. That is
+// the ratio of the defaults: 500 ms for clients, and up to 299 ms for elections.
 func (m *Model) clientTimeout() core.Time {
 	const step = 100 * core.Millisecond
 	c := m.session.History().Cluster()
@@ -143,7 +146,8 @@ func (m *Model) setFaults(v action.Values) ([]script.Action, error) {
 	return []script.Action{faults}, nil
 }
 
-// setNetwork ends the random faults, and applies the user's edits to every link. Single links keep their other settings.
+// setNetwork ends the random faults, and applies the fields that the user has edited to every link. A custom link keeps
+// its own values for the other fields.
 func (m *Model) setNetwork(v action.Values) ([]script.Action, error) {
 	c, shown := m.session.History().Cluster(), linkValues(m.baseLink())
 	usual, err := editLink(m.baseLink(), shown, v)
@@ -154,9 +158,10 @@ func (m *Model) setNetwork(v action.Values) ([]script.Action, error) {
 	if c.UsualLink() == usual {
 		return commands, err
 	}
-	for _, id := range c.LinksApart() { // Setting the usual link has reset them.
+	for _, id := range c.LinksApart() { // Changing the default settings resets the custom links, so set them again.
 		own, rangeErr := editLink(m.linkSettings(id), shown, v)
-		if rangeErr != nil { // One edited latency has passed the link's other one, which moves along.
+		if rangeErr != nil {
+			// The edit put this link's minimum latency above its maximum, so use the edited value for both.
 			edited := own.LatencyMax
 			if edited == m.linkSettings(id).LatencyMax {
 				edited = own.LatencyMin
@@ -170,7 +175,8 @@ func (m *Model) setNetwork(v action.Values) ([]script.Action, error) {
 	return commands, err
 }
 
-// repairCommands ends the random faults, repairs what they have broken, and gives the network these settings.
+// repairCommands returns the commands that end the random faults, repair what they have broken, and make link the
+// default link settings.
 func (m *Model) repairCommands(link core.Link) ([]script.Action, error) {
 	c := m.session.History().Cluster()
 	var repairs []core.Event

@@ -22,7 +22,7 @@ func isDown(n *view.Node) bool { return !n.Up }
 func (m *Model) hasNode() bool   { return len(m.session.Frame.Nodes) > 0 }
 func (m *Model) hasNodeUp() bool { return len(m.nodeOptions(isUp)) > 0 }
 
-// nodeAction fills in the remaining fields of an action that applies to one node: the selected node, or one that the user
+// nodeAction completes the definition of an action that applies to one node: the selected node, or one that the user
 // chooses in a form.
 func (m *Model) nodeAction(
 	a action.Action,
@@ -49,7 +49,7 @@ func (m *Model) hasTarget(applies nodeFilter) bool {
 	return false
 }
 
-// nodeField asks for a node unless a suitable one is selected.
+// nodeField returns a field that asks for a node, unless a suitable one is selected.
 func (m *Model) nodeField(label say.Text, applies nodeFilter) action.Field {
 	return action.Field{
 		Name: "node", Label: label, Kind: action.SelectField,
@@ -61,7 +61,7 @@ func (m *Model) nodeField(label say.Text, applies nodeFilter) action.Field {
 	}
 }
 
-// anyNodeField asks for a node in a form with other fields.
+// anyNodeField returns a field that always asks for a node, and suggests defaultNode.
 func (m *Model) anyNodeField() action.Field {
 	return action.Field{
 		Name: "node", Label: "Node", Kind: action.SelectField,

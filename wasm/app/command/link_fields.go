@@ -10,7 +10,8 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// linkFields asks for the settings of a link, in milliseconds and percent. current returns their values now.
+// linkFields returns the form fields for a link's settings, in milliseconds and percent. current supplies the values
+// that the fields start with.
 func linkFields(current func(action.Values) action.Values) []action.Field {
 	field := func(name string, label say.Text) action.Field {
 		return action.Field{Name: name, Label: label, Kind: action.NumberField, Current: func(v action.Values) string { return current(v)[name] }}
@@ -36,7 +37,8 @@ func linkValues(l core.Link) action.Values {
 	return v
 }
 
-// baseLink returns the network's settings, apart from what random faults have done to them.
+// baseLink returns the default link settings. While random faults are overriding those, it returns the run's initial
+// settings instead.
 func (m *Model) baseLink() core.Link {
 	if m.HasRandomFaults() {
 		return m.session.History().Config().Link
@@ -44,7 +46,7 @@ func (m *Model) baseLink() core.Link {
 	return m.session.History().Cluster().UsualLink()
 }
 
-// linkSettings returns the settings of one link, or the usual ones if there is no such link.
+// linkSettings returns the settings of one link, or the default settings if there is no such link.
 func (m *Model) linkSettings(id core.LinkID) core.Link {
 	c := m.session.History().Cluster()
 	if link, _, err := c.Link(id); err == nil {
@@ -53,7 +55,8 @@ func (m *Model) linkSettings(id core.LinkID) core.Link {
 	return c.UsualLink()
 }
 
-// currentLinkValues returns the settings of the link that a form has chosen. A value is "" if it differs between the two ways.
+// currentLinkValues returns the settings of the link that is chosen in a form. If both directions are chosen, a value
+// on which they differ is "".
 func (m *Model) currentLinkValues(v action.Values) action.Values {
 	ids, err := parseLinkIDs(v)
 	if err != nil {
@@ -94,7 +97,8 @@ func (m *Model) setLinkQuality(v action.Values) ([]script.Action, error) {
 	return action.Events(events...)
 }
 
-// editLink returns a link with the user's edits, which are the typed values that differ from those that the form has shown.
+// editLink applies the user's edits to link. A field counts as edited if its typed value differs from the value that
+// the form showed.
 func editLink(link core.Link, shown, typed action.Values) (core.Link, error) {
 	v := linkValues(link)
 	for name := range v {

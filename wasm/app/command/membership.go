@@ -72,7 +72,7 @@ func (m *Model) memberActions() []action.Action {
 	}
 }
 
-// defaultChanges returns a change that replaces the last node by a new one.
+// defaultChanges returns the form's suggestion: a change that replaces the last node with a new one, such as "r5 v6".
 func (m *Model) defaultChanges() string {
 	last := len(m.session.Frame.Nodes)
 	return fmt.Sprintf("r%d v%d", last, last+1)
@@ -98,13 +98,14 @@ func (m *Model) changeMembers(v action.Values) ([]script.Action, error) {
 	return commands, nil
 }
 
-// isMemberForLeader reports whether the leader counts a node as a member. The node itself may never have heard of that.
+// isMemberForLeader reports whether a node is in the leader's configuration. The node itself may not know that it is.
 func (m *Model) isMemberForLeader(n *view.Node) bool {
 	leader, ok := m.session.Frame.Leader()
 	return ok && (slices.Contains(leader.Membership.Voters, n.ID) || slices.Contains(leader.Membership.Learners, n.ID))
 }
 
-// memberAction returns an action that changes the membership of one node.
+// memberAction returns an action that changes the membership of one node. letter is "v" to make it a voter, "l" to make
+// it a learner, or "r" to remove it.
 func (m *Model) memberAction(a action.Action, letter string, filter nodeFilter) action.Action {
 	applies := func(n *view.Node) bool { return filter(n) && m.leaderID() != 0 }
 	return m.nodeAction(a, applies, func(v action.Values) ([]script.Action, error) {

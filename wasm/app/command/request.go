@@ -9,8 +9,8 @@ import (
 	"glassraft/fsm"
 )
 
-// parseRequest returns the request that the user has typed: a command of the key-value machine, or its short form as the
-// page shows it in an entry. Either may follow a session.
+// parseRequest converts what the user has typed into a request for fsm.KV. It accepts the long form ("set x 5") and the
+// short form ("x=5"). Either may begin with a client session, such as "@anna/1".
 func parseRequest(text string) (string, error) {
 	session, rest := cutSession(text)
 	if view.CheckRequest(text) == nil {
@@ -57,7 +57,7 @@ func namesSeveralKeys(c fsm.Command) bool {
 	return strings.ContainsAny(c.Key, separators) || hasSecondWrite
 }
 
-// cutSession splits "@anna/1 x=1" into "@anna/1 " and the rest. The session is "" if there is none.
+// cutSession splits "@anna/1 x=1" into the client session "@anna/1 " and the rest. session is "" if there is none.
 func cutSession(text string) (session, rest string) {
 	text = strings.TrimSpace(text)
 	if first, rest, found := strings.Cut(text, " "); found && first[0] == '@' && strings.Contains(first, "/") {
@@ -66,7 +66,8 @@ func cutSession(text string) (session, rest string) {
 	return "", text
 }
 
-// parseKey returns the key of what the user has typed: a request, which may lack its value, or just a key.
+// parseKey returns the key in what the user has typed, which can be a request, a request without its value, or just a
+// key.
 func parseKey(text string) (string, error) {
 	_, text = cutSession(text)
 	if command, err := fsm.ParseCommand(text); err == nil {
@@ -78,7 +79,8 @@ func parseKey(text string) (string, error) {
 	return "", say.Error("Type the key to read, such as x.")
 }
 
-// parseShortForm reads x=5, x+abc, x:5→6 and del x. It is the inverse of view.RequestLabel for keys without spaces or operators.
+// parseShortForm parses x=5 (set), x+abc (append), x:5→6 (compare and swap) and del x. It is the inverse of
+// view.RequestLabel for keys without spaces or operators.
 func parseShortForm(text string) (fsm.Command, bool) {
 	if before, _, _ := strings.Cut(text, "="); strings.Contains(before, "＝") {
 		text = strings.Replace(text, "＝", "=", 1) // as a Chinese or Japanese keyboard types it
@@ -102,7 +104,8 @@ func parseShortForm(text string) (fsm.Command, bool) {
 
 func isWord(text string) bool { return len(strings.Fields(text)) == 1 }
 
-// nextRequest returns x=6 after x=5, so that one can tell two writes apart. It leaves any other request as it is.
+// nextRequest turns x=5 into x=6, so that successive writes can be told apart. It returns the text unchanged unless it
+// sets a key to a number.
 func nextRequest(text string) string {
 	c, ok := parseShortForm(strings.TrimSpace(text))
 	if _, err := strconv.Atoi(c.Value); !ok || err != nil || c.Verb != fsm.Set {
