@@ -60,8 +60,8 @@ func (p *page) focusBarMenuButton() {
 	}
 }
 
-// handleBarMenuKey handles a key while the bar's menu is open, and reports whether the menu consumed it. One of the
-// page's shortcuts closes the menu, and is left for the caller to handle.
+// handleBarMenuKey handles a key while the bar's menu is open, and reports whether the menu consumed it. If the key
+// is any other shortcut of the page, it closes the menu and returns false, so that the caller runs the shortcut.
 func (p *page) handleBarMenuKey(e *dom.KeyboardEvent, name string, target *element) bool {
 	if p.model.Dialogs.Menu != action.BarMenu {
 		return false

@@ -24,7 +24,7 @@
 //	transaction  a change to the model that is rolled back if it fails (see [Model.Atomically])
 //	bar          the row of action buttons below the stage, with a menu at its end
 //	draft        the text in the script editor
-//	preview      the run of the lesson in the editor, shown in place of the user's own run
+//	preview      the run of the lesson or challenge in the editor, shown in place of the user's own run
 //	course page  the full-page list of lessons and challenges
 //	worker       the wasm/worker program, which runs slow tasks in a Web Worker
 package app

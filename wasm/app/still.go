@@ -10,8 +10,8 @@ import (
 	"glassraft/web"
 )
 
-// NewStill returns a model for drawing a still image of a lesson, at the step that l.Recap names. Its stage has the
-// given size, and shows only the ring. The course's ending uses these images to recap the lessons.
+// NewStill returns a model for drawing a still image of a lesson, at the step or try option that l.Recap names. Its
+// stage has the given size, and shows only the ring. The ending of the one-hour path uses these images as a recap.
 func NewStill(l web.Lesson, size stage.Size) (*Model, error) {
 	p, err := player.New(l.Title, l.Text)
 	if err != nil {

@@ -14,5 +14,5 @@
 //	client session  a client's name and a sequence number, such as @anna/1, by which fsm.KV detects a retried request
 //	link            the one-way connection from one node to another, with settings for latency, loss and so on
 //	custom link     a link with its own settings; all others use the default settings (core.Cluster.UsualLink)
-//	random faults   what the web app calls weather; the level, such as Calm or Rough, is a schedule.Hostility
+//	random faults   the web app's name for weather; the level, such as Calm or Rough, is a schedule.Hostility
 package command

@@ -119,8 +119,8 @@ func (m *Model) setFaultsAndClients(v action.Values) ([]script.Action, error) {
 	return append(commands, script.Do{Event: core.AddClients{Count: count, Options: options}}), nil
 }
 
-// clientTimeout returns a client timeout of 5/3 of the members' longest election timeout, rounded up to 100 ms. That is
-// the ratio of the defaults: 500 ms for clients, and up to 299 ms for elections.
+// clientTimeout returns a client timeout of 5/3 of the members' longest election timeout, rounded up to a multiple of
+// 100 ms. The defaults have the same ratio: 500 ms for clients, and up to 299 ms for elections.
 func (m *Model) clientTimeout() core.Time {
 	const step = 100 * core.Millisecond
 	c := m.session.History().Cluster()
