@@ -13,10 +13,10 @@ import (
 // Screen keeps the page up to date with a model, and survives errors. A part that cannot be drawn stays as it was, and
 // after a failed patch the whole page is rebuilt.
 type Screen struct {
-	apply   func(patch []byte) error
-	painter Painter
-	shown   vdom.Scene // the scene that is on the page
-	failing []DrawError
+	apply      func(patch []byte) error
+	painter    Painter
+	shown      vdom.Scene // the scene that is on the page
+	lastErrors []DrawError
 }
 
 // DrawError reports that a part of the page could not be drawn.
@@ -47,11 +47,11 @@ func NewScreen(apply func(patch []byte) error) *Screen {
 func (s *Screen) Show(m *app.Model) (newErrors []DrawError) {
 	errs := s.drawAndApply(m)
 	for _, err := range errs {
-		if !slices.ContainsFunc(s.failing, func(old DrawError) bool { return old.Part == err.Part }) {
+		if !slices.ContainsFunc(s.lastErrors, func(old DrawError) bool { return old.Part == err.Part }) {
 			newErrors = append(newErrors, err)
 		}
 	}
-	s.failing = errs
+	s.lastErrors = errs
 	return newErrors
 }
 

@@ -19,11 +19,11 @@ type Builder struct {
 	Previous        vdom.Scene  // the groups that the current part had in the last picture
 	Stamp           StampBuffer // scratch space in which callers of AddGroupWithTextStamp write their stamp
 
-	picture // the groups so far
-	last    picture
-	current *vdom.Group            // the group that is being drawn
-	cache   map[string]*vdom.Group // the groups of the last picture, by key
-	shared  []any                  // see Shared
+	dividedScene // the groups so far
+	last         dividedScene
+	current      *vdom.Group            // the group that is being drawn
+	cache        map[string]*vdom.Group // the groups of the last picture, by key
+	shared       []any                  // see Shared
 }
 
 // AddGroup adds the cached group if its stamp is equal, and otherwise a new one that draw fills. A nil stamp is never equal.

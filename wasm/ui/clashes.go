@@ -39,7 +39,7 @@ func (all *Clashes) add(m *app.Model, v check.Violation) {
 	f, h := m.Session.Frame, m.Session.History()
 	nodes := slices.DeleteFunc(slices.Clone(v.Nodes), func(id core.NodeID) bool { _, exists := f.Node(id); return !exists })
 	event, entry := h.Line()[v.Event-1], m.Session.Checks().EntryOf(v)
-	isNew := h.Story(event).Len() == h.Story(h.At()).Len() // Nothing has mattered since.
+	isRecent := h.Story(event).Len() == h.Story(h.At()).Len() // Nothing has mattered since.
 	hasOtherValues := func(id core.NodeID) bool {
 		n, first := &f.Nodes[id-1], &f.Nodes[nodes[0]-1]
 		return n.Up && first.Up && !slices.Equal(n.Values, first.Values)
@@ -48,31 +48,31 @@ func (all *Clashes) add(m *app.Model, v check.Violation) {
 		n, clash := &f.Nodes[id-1], &all[id]
 		isNamedLeader := i == len(nodes)-1 && n.Role == core.Leader.String()
 		isInTerm := n.Term == h.Mark(event).Term
-		if showsEntry(f, nodes, v.Property, entry) {
+		if logsStillShowViolation(f, nodes, v.Property, entry) {
 			clash.Index = cmp.Or(clash.Index, clashingIndex(f, nodes, v.Property, entry))
 		}
 		switch {
 		case v.Property == check.ElectionSafety && isInTerm:
 			clash.Words = say.Fill("won term {term}", n.Term)
-		case v.Property == check.LeaderCompleteness && isNamedLeader && !holds(n, entry):
+		case v.Property == check.LeaderCompleteness && isNamedLeader && !mayHaveEntry(n, entry):
 			clash.Words = say.Fill("lacks entry {index}", entry.Index)
 		case v.Vote != check.VoteUnchanged && isInTerm:
 			clash.Words = cmp.Or(clash.Words, say.Text("changed its vote"))
 		case v.Property == check.StateMachineSafety, v.Property == check.ExactlyOnce:
-			clash.State = clash.State || isNew || slices.ContainsFunc(nodes, hasOtherValues)
+			clash.State = clash.State || isRecent || slices.ContainsFunc(nodes, hasOtherValues)
 		case v.Property == check.Linearizability:
-			clash.State = clash.State || isNew
-		case isNew && entry.Index == 0:
+			clash.State = clash.State || isRecent
+		case isRecent && entry.Index == 0:
 			clash.Words = cmp.Or(clash.Words, v.Property.String())
 		}
 	}
 }
 
-// showsEntry reports whether the logs of a violation's nodes still show what is wrong with its entry.
-func showsEntry(f *view.Frame, nodes []core.NodeID, p check.Property, entry core.LogID) bool {
+// logsStillShowViolation reports whether the logs of a violation's nodes still show what is wrong with its entry.
+func logsStillShowViolation(f *view.Frame, nodes []core.NodeID, p check.Property, entry core.LogID) bool {
 	holders := 0
 	for _, id := range nodes {
-		if holds(&f.Nodes[id-1], entry) {
+		if mayHaveEntry(&f.Nodes[id-1], entry) {
 			holders++
 		}
 	}
@@ -98,8 +98,8 @@ func clashingIndex(f *view.Frame, nodes []core.NodeID, p check.Property, entry c
 	return entry.Index
 }
 
-// holds reports whether a node has an entry, or may have it in its snapshot.
-func holds(n *view.Node, entry core.LogID) bool {
+// mayHaveEntry reports whether a node has an entry, or may have it in its snapshot.
+func mayHaveEntry(n *view.Node, entry core.LogID) bool {
 	e, _ := n.Log.At(entry.Index)
 	return e.ID == entry || entry.Index <= n.CoveredIndex()
 }

@@ -33,8 +33,8 @@ func (b *Builder) Paths(parent, prefix string, all PathSet) {
 }
 
 func WriteLine(d *strings.Builder, x1, y1, x2, y2 float64) {
-	var room [64]byte
-	out := appendCoord(append(room[:0], 'M'), x1)
+	var buf [64]byte
+	out := appendCoord(append(buf[:0], 'M'), x1)
 	out = appendCoord(append(out, ' '), y1)
 	out = appendCoord(append(out, 'L'), x2)
 	d.Write(appendCoord(append(out, ' '), y2))

@@ -2,8 +2,8 @@ package ui
 
 import "glassraft/wasm/vdom"
 
-// picture is a scene that is divided into the parts of the page.
-type picture struct {
+// dividedScene is a scene that is divided into the parts of the page.
+type dividedScene struct {
 	scene      vdom.Scene
 	partStarts []int // the index in scene at which each part begins and, once the picture has ended, the end of the last one
 }
@@ -16,8 +16,8 @@ func (b *Builder) BeginPicture(look Look) {
 
 // BeginLaterPicture starts a picture of the same model as the last one, at another time.
 func (b *Builder) BeginLaterPicture() {
-	b.OnlyTimeChanged, b.last = true, b.picture
-	b.picture = picture{make(vdom.Scene, 0, len(b.last.scene)+16), make([]int, 0, len(b.last.partStarts))}
+	b.OnlyTimeChanged, b.last = true, b.dividedScene
+	b.dividedScene = dividedScene{make(vdom.Scene, 0, len(b.last.scene)+16), make([]int, 0, len(b.last.partStarts))}
 }
 
 // BeginPart starts the next part of the page. Every picture must have the same parts, even if they stay empty.

@@ -74,14 +74,14 @@ func (b *Builder) EntryBox(parent, key string, box stage.Box, e Entry) {
 
 // Slab draws a snapshot that has replaced entries. holds is what it holds, and may be empty. It keeps the term of its last
 // entry in a box of the width lastWidth.
-func (b *Builder) Slab(parent, key string, box stage.Box, holds say.Text, last core.Term, lastWidth float64) {
+func (b *Builder) Slab(parent, key string, box stage.Box, contents say.Text, last core.Term, lastWidth float64) {
 	const inset = 5
 	b.Add(parent, key, "svg:g", "class", "slab")
 	b.RoundedBox(key, key+".box", "", box, 7)
 	at := stage.Pixel{X: box.Left + 11, Y: (box.Top+box.Bottom)/2 + 4.5}
 	if title := say.Text("snapshot"); at.X+stage.TextWidth(say.Shown(title), 13) <= box.Right-lastWidth-inset {
-		if holds != "" {
-			b.Label(key, key+".holds", Spaced(holds), at.Plus(stage.Pixel{Y: 9}, 1), EntrySize, "start holds")
+		if contents != "" {
+			b.Label(key, key+".holds", Spaced(contents), at.Plus(stage.Pixel{Y: 9}, 1), EntrySize, "start holds")
 			at.Y -= 9
 		}
 		b.Label(key, key+".title", Spaced(title), at, 13, "start")

@@ -21,7 +21,7 @@ func Patch(before, after Scene) []byte {
 	}
 	kept := make([]bool, len(before))
 	var roots []string
-	var families [][]sibling // the groups in each root, parallel to roots
+	var siblingLists [][]sibling // the groups in each root, parallel to roots
 	for i, g := range after {
 		first := &g.Elements[0]
 		was, known := old[first.Key]
@@ -31,9 +31,9 @@ func Patch(before, after Scene) []byte {
 		}
 		root := slices.Index(roots, first.Parent)
 		if root < 0 {
-			root, roots, families = len(roots), append(roots, first.Parent), append(families, nil)
+			root, roots, siblingLists = len(roots), append(roots, first.Parent), append(siblingLists, nil)
 		}
-		families[root] = append(families[root], s)
+		siblingLists[root] = append(siblingLists[root], s)
 	}
 	for i, g := range before {
 		switch {
@@ -44,19 +44,19 @@ func Patch(before, after Scene) []byte {
 			w.writeOp("r", g.Key())
 		}
 	}
-	for _, family := range families {
-		w.diffGroups(before, after, family)
+	for _, siblings := range siblingLists {
+		w.diffGroups(before, after, siblings)
 	}
 	return w.finish()
 }
 
 // diffGroups writes the operations for the groups of one root. It works from last to first, so that the sibling before
 // which a group is inserted already exists.
-func (w *patchWriter) diffGroups(before, after Scene, family []sibling) {
-	markMoved(family)
+func (w *patchWriter) diffGroups(before, after Scene, siblings []sibling) {
+	markMoved(siblings)
 	next := ""
-	for i := len(family) - 1; i >= 0; i-- {
-		s := family[i]
+	for i := len(siblings) - 1; i >= 0; i-- {
+		s := siblings[i]
 		g := after[s.newIndex]
 		switch first := &g.Elements[0]; {
 		case s.kept:
@@ -98,18 +98,18 @@ type sibling struct {
 
 // markMoved marks the fewest siblings that must move to turn the old order into the new one. The
 // others are the longest increasing subsequence of the old indexes.
-func markMoved(family []sibling) {
-	if inOrder(family) {
+func markMoved(siblings []sibling) {
+	if inOrder(siblings) {
 		return
 	}
 	var ends []int // ends[n] is the sibling that ends the best subsequence of length n+1
-	previous := make([]int, len(family))
-	for i, s := range family {
+	previous := make([]int, len(siblings))
+	for i, s := range siblings {
 		if !s.kept {
 			continue
 		}
-		family[i].moved = true
-		n := sort.Search(len(ends), func(n int) bool { return family[ends[n]].oldIndex >= s.oldIndex })
+		siblings[i].moved = true
+		n := sort.Search(len(ends), func(n int) bool { return siblings[ends[n]].oldIndex >= s.oldIndex })
 		previous[i] = -1
 		if n > 0 {
 			previous[i] = ends[n-1]
@@ -120,14 +120,14 @@ func markMoved(family []sibling) {
 		ends[n] = i
 	}
 	for i := ends[len(ends)-1]; i >= 0; i = previous[i] {
-		family[i].moved = false
+		siblings[i].moved = false
 	}
 }
 
 // inOrder reports whether the siblings that are kept have the same order as before.
-func inOrder(family []sibling) bool {
+func inOrder(siblings []sibling) bool {
 	last := -1
-	for _, s := range family {
+	for _, s := range siblings {
 		if s.kept {
 			if s.oldIndex < last {
 				return false
@@ -140,8 +140,8 @@ func inOrder(family []sibling) bool {
 
 // createGroup writes the operations that create a group. Its elements are in document order, so each is appended to its
 // parent.
-func (w *patchWriter) createGroup(g *Group, before string) {
-	w.createElement(&g.Elements[0], before, g.Animated...)
+func (w *patchWriter) createGroup(g *Group, nextKey string) {
+	w.createElement(&g.Elements[0], nextKey, g.Animated...)
 	for i := range g.Elements[1:] {
 		w.createElement(&g.Elements[i+1], "")
 	}
@@ -149,8 +149,8 @@ func (w *patchWriter) createGroup(g *Group, before string) {
 
 // createElement writes the operation that creates an element with its text and attributes. The element is inserted
 // before a sibling, or appended if before is "".
-func (w *patchWriter) createElement(e *Element, before string, animated ...Attr) {
-	w.writeInsertOp("c", before, e.Key, e.Parent, e.Tag)
+func (w *patchWriter) createElement(e *Element, nextKey string, animated ...Attr) {
+	w.writeInsertOp("c", nextKey, e.Key, e.Parent, e.Tag)
 	w.appendOperands(e.Text)
 	for _, a := range animated {
 		w.appendOperands(a.Name, a.Value)
@@ -199,18 +199,18 @@ func SameElements(before, after []Element) bool {
 // because an element accepts text only when it has no children.
 func (w *patchWriter) diffElements(was, is *Group) {
 	before, after := was.Elements, is.Elements
-	families, kept := matchElements(before, after)
+	children, kept := matchElements(before, after)
 	for i, parent := range parentIndexes(before) {
 		if !kept[i] && kept[parent] { // Remove only the topmost elements: their descendants go with them.
 			w.writeOp("r", before[i].Key)
 		}
 	}
 	w.diffElement(&before[0], was.Animated, &after[0], is.Animated)
-	for _, family := range families {
-		markMoved(family)
+	for _, siblings := range children {
+		markMoved(siblings)
 		next := ""
-		for i := len(family) - 1; i >= 0; i-- {
-			s := family[i]
+		for i := len(siblings) - 1; i >= 0; i-- {
+			s := siblings[i]
 			e := &after[s.newIndex]
 			if s.moved {
 				w.writeInsertOp("m", next, e.Key, e.Parent)
@@ -227,12 +227,12 @@ func (w *patchWriter) diffElements(was, is *Group) {
 
 // matchElements returns the children of each new element, and whether each old element is kept. An element
 // is kept only if its parent is, too.
-func matchElements(before, after []Element) (families [][]sibling, kept []bool) {
+func matchElements(before, after []Element) (children [][]sibling, kept []bool) {
 	old := make(map[string]int, len(before))
 	for i := range before {
 		old[before[i].Key] = i
 	}
-	families, kept = make([][]sibling, len(after)), make([]bool, len(before))
+	children, kept = make([][]sibling, len(after)), make([]bool, len(before))
 	exists, parent := make([]bool, len(after)), parentIndexes(after)
 	kept[0], exists[0] = true, true
 	for i := 1; i < len(after); i++ {
@@ -240,9 +240,9 @@ func matchElements(before, after []Element) (families [][]sibling, kept []bool) 
 		if known && exists[parent[i]] && sameElement(&before[was], &after[i]) {
 			kept[was], exists[i] = true, true
 		}
-		families[parent[i]] = append(families[parent[i]], sibling{newIndex: i, oldIndex: was, kept: exists[i]})
+		children[parent[i]] = append(children[parent[i]], sibling{newIndex: i, oldIndex: was, kept: exists[i]})
 	}
-	return families, kept
+	return children, kept
 }
 
 // parentIndexes returns the index of each element's parent; 0 for the first element. The parent or a

@@ -12,9 +12,9 @@ type patchWriter struct {
 }
 
 // writeOp writes an operation: its name and operands.
-func (w *patchWriter) writeOp(words ...string) {
+func (w *patchWriter) writeOp(items ...string) {
 	w.beginOp()
-	for i, word := range words {
+	for i, word := range items {
 		if i > 0 {
 			w.out = append(w.out, ',')
 		}
@@ -24,9 +24,9 @@ func (w *patchWriter) writeOp(words ...string) {
 }
 
 // appendOperands adds operands to the last operation.
-func (w *patchWriter) appendOperands(words ...string) {
+func (w *patchWriter) appendOperands(operands ...string) {
 	w.out = w.out[:len(w.out)-1]
-	for _, word := range words {
+	for _, word := range operands {
 		w.out = appendJSONString(append(w.out, ','), word)
 	}
 	w.out = append(w.out, ']')
@@ -34,14 +34,14 @@ func (w *patchWriter) appendOperands(words ...string) {
 
 // writeInsertOp writes an operation that inserts an element before a sibling, or at the end
 // if before is "".
-func (w *patchWriter) writeInsertOp(name, before string, words ...string) {
-	w.writeOp(append([]string{name}, words...)...)
+func (w *patchWriter) writeInsertOp(name, nextKey string, operands ...string) {
+	w.writeOp(append([]string{name}, operands...)...)
 	w.out = append(w.out[:len(w.out)-1], ',')
-	if before == "" {
+	if nextKey == "" {
 		w.out = append(w.out, "null]"...)
 		return
 	}
-	w.out = append(appendJSONString(w.out, before), ']')
+	w.out = append(appendJSONString(w.out, nextKey), ']')
 }
 
 // finish writes the values of controls and returns the patch. Values come last, because a select accepts one only once
@@ -63,30 +63,30 @@ func (w *patchWriter) beginOp() {
 // appendJSONString appends a text as a JSON string. Invalid UTF-8 becomes U+FFFD, as in the browser.
 func appendJSONString(out []byte, text string) []byte {
 	out = append(out, '"')
-	plain := 0 // everything before this index has been written
+	copied := 0 // everything before this index has been written
 	for i := 0; i < len(text); {
 		c := text[i]
 		if c >= utf8.RuneSelf {
 			r, size := utf8.DecodeRuneInString(text[i:])
 			if r == utf8.RuneError && size == 1 {
-				out = append(append(out, text[plain:i]...), "\ufffd"...)
-				plain = i + 1
+				out = append(append(out, text[copied:i]...), "\ufffd"...)
+				copied = i + 1
 			}
 			i += size
 			continue
 		}
 		if c < ' ' || c == '"' || c == '\\' {
-			out = append(out, text[plain:i]...)
+			out = append(out, text[copied:i]...)
 			switch c {
 			case '"', '\\':
 				out = append(out, '\\', c)
 			default:
 				out = fmt.Appendf(out, `\u%04x`, c)
 			}
-			plain = i + 1
+			copied = i + 1
 		}
 		i++
 	}
-	out = append(out, text[plain:]...)
+	out = append(out, text[copied:]...)
 	return append(out, '"')
 }

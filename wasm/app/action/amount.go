@@ -19,10 +19,10 @@ var (
 )
 
 // TimeUnits returns the units of a core.Time. A number without a unit is multiplied by bare, or refused if that is 0.
-func TimeUnits(bare core.Time) Units {
+func TimeUnits(defaultUnit core.Time) Units {
 	const ms, s = float64(core.Millisecond), float64(1000 * core.Millisecond)
 	return Units{
-		"": float64(bare), "us": 1, "µs": 1, "ms": ms, "msec": ms, "milliseconds": ms, "毫秒": ms,
+		"": float64(defaultUnit), "us": 1, "µs": 1, "ms": ms, "msec": ms, "milliseconds": ms, "毫秒": ms,
 		"s": s, "sec": s, "second": s, "seconds": s, "秒": s, "min": 60 * s, "minute": 60 * s, "minutes": 60 * s,
 	}
 }

@@ -70,7 +70,7 @@ func Of(name string, head []byte) Kind {
 	text = strings.TrimLeft(text, "\ufeff")
 
 	// A script is known by its first statement, because its comments, requests and expected outputs may hold any text.
-	if IsScript(text) || isInteraction(text) {
+	if IsScript(text) || isInteractionTest(text) {
 		if hasChallenge(text) {
 			return Challenge
 		}
@@ -98,8 +98,8 @@ func IsScript(text string) bool {
 	return is && version != "" && isDigit(version[0])
 }
 
-// isInteraction reports whether a text begins like one of etcd/raft's scripts, which have no version.
-func isInteraction(text string) bool {
+// isInteractionTest reports whether a text begins like one of etcd/raft's scripts, which have no version.
+func isInteractionTest(text string) bool {
 	verb := firstWord(firstStatement(text))
 	return verb == "add-nodes" || verb == "log-level" || verb == "subtest"
 }

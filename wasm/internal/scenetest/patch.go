@@ -18,7 +18,7 @@ type Lists struct {
 
 // ListsOfPatch reads the lists from patch.js.
 func ListsOfPatch(t require.TestingT) Lists {
-	text := scriptOfPatches(t)
+	text := patchScriptSource(t)
 	section := func(from, to string) string {
 		_, rest, ok := strings.Cut(text, from)
 		require.True(t, ok, "patch.js has no %q", from)
@@ -45,8 +45,8 @@ func ListsOfPatch(t require.TestingT) Lists {
 	return l
 }
 
-// scriptOfPatches returns the source of the script that applies patches.
-func scriptOfPatches(t require.TestingT) string {
+// patchScriptSource returns the source of the script that applies patches.
+func patchScriptSource(t require.TestingT) string {
 	for _, name := range []string{"patch.js", "boot.js"} {
 		if text, err := web.Files.ReadFile("src/" + name); err == nil && strings.Contains(string(text), "const tags = new Set(") {
 			return string(text)

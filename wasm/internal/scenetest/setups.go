@@ -30,14 +30,14 @@ func TwoLeaders(t *testing.T) *app.Model {
 }
 
 // VisitChallengeScreens calls look for each screen of a challenge.
-func VisitChallengeScreens(t *testing.T, look func(*app.Model)) {
+func VisitChallengeScreens(t *testing.T, visit func(*app.Model)) {
 	m := TwoLeaders(t)
 	m.Appearance.ReducedMotion = false
 	do := func(acts ...string) {
 		for _, act := range acts {
 			id, arg, _ := strings.Cut(act, " ")
 			require.NoError(t, m.Update(app.Act{ID: action.ID(id), Arg: arg}), act)
-			look(m)
+			visit(m)
 		}
 	}
 	do("select 1", "move campaign 1", "message-next", "deselect", "challenge-tools", "hand-in", "challenge-hint", "move-list", "moves-unfold", "challenge-tools", "move-row 3", "select 1",
@@ -46,7 +46,7 @@ func VisitChallengeScreens(t *testing.T, look func(*app.Model)) {
 	for _, request := range m.Window.TakeRequests() {
 		if search, is := request.(browser.FindLosingMove); is {
 			require.NoError(t, m.Update(app.LosingMoveFound{Result: search.Result, DidNotRun: true}))
-			look(m)
+			visit(m)
 		}
 	}
 	do("move-undo", "share", "close", "move campaign 3", "move drop 1>3", "move deliver 1>2", "move deliver 3>2", "move deliver 2>1",
