@@ -13,11 +13,11 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// faultsForm draws the parts of the dialog "Faults and clients".
+// faultsForm draws the sections of the "Faults and clients" dialog.
 type faultsForm struct {
 	*ui.Builder
 	dialog   *dialog.Dialog
-	isRandom bool // random faults are chosen, which set the links themselves
+	isRandom bool // random faults are selected; they override the network settings
 }
 
 func drawFaultsDialog(b *ui.Builder, m *app.Model) {
@@ -46,7 +46,8 @@ func (f faultsForm) drawNetwork() {
 	f.number(f.section(shares, "Out of order", ""), "reorder", "%", f.isRandom)
 }
 
-// drawLevel draws the choice of random faults. On a touch screen it takes the focus, because a field would raise a keyboard.
+// drawLevel draws the buttons that choose the level of random faults. On a touch screen, the selected button gets the
+// focus, because focusing a text field would open the on-screen keyboard.
 func (f faultsForm) drawLevel(isTouch bool) {
 	field := f.field("level")
 	row := f.section("card", field.Label, "Crashes, cut links and lost messages. They replace the settings above, and undo your own faults.")
@@ -84,7 +85,7 @@ func (f faultsForm) section(parent string, name, hint say.Text) string {
 	return row
 }
 
-// number draws a field and the word after it.
+// number draws a numeric field, followed by a word such as its unit.
 func (f faultsForm) number(row, name, after string, isDisabled bool) {
 	key, isWrong := "field."+name, f.dialog.Field == name
 	f.Control(row, key+".number", "input", f.dialog.Values[name], "type", "text", "inputmode", "decimal", "autocomplete", "off",

@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawMenus draws the menu, with its actions if it is open, and the button next to it.
+// drawMenus draws the header's menu and the button beside it: Share, or the tools toggle of a lesson or a challenge.
 func drawMenus(b *ui.Builder, m *app.Model) {
 	buttons := []action.ID{action.Share}
 	if b.Look.Column {
@@ -41,9 +41,9 @@ func drawOpenMenu(b *ui.Builder, m *app.Model, key string) {
 	list := b.Add(key, key+".list", "div", "class", "columns", "data-testid", "menu-list", "role", "group", "aria-label", action.MainMenu)
 	isLeftOut := func(e action.Entry) bool {
 		switch e.ID {
-		case action.LeaveLesson, action.RestartChallenge: // Each belongs to one mode.
+		case action.LeaveLesson, action.RestartChallenge: // Show these only in their own mode.
 			return !ui.IsEnabled(m, e.ID)
-		case action.Share, action.OpenLogs: // The full header has them.
+		case action.Share, action.OpenLogs: // Omit these if the header already shows them.
 			return !m.Window.Narrow && !b.Look.Column
 		}
 		return false

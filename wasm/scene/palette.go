@@ -24,7 +24,7 @@ func drawPalette(b *ui.Builder, m *app.Model) {
 			"aria-activedescendant", ui.When(len(list) > 0, fmt.Sprintf("palette-%d", d.Cursor)),
 			"placeholder", ui.Either(m.Window.Narrow, "Find an action", "Find an action, or type a command: crash 1"),
 			"autocapitalize", "off", "autocomplete", "off", "spellcheck", "false")
-		// On a touch screen, the focus in the field would raise a keyboard over the list.
+		// On a touch screen, focus the Close button. Focusing the field would open a keyboard that covers the list.
 		b.Text(top, "card.close", "button", "Close", "type", "button", "autofocus", ui.When(m.Window.Touch, "autofocus"),
 			"data-act", string(action.CloseDialog), "data-testid", "dialog-close")
 		parent := b.Add("card", "palette.list", "div", "role", "listbox", "id", "palette-list", "aria-label", "Actions")

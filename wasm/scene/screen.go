@@ -10,8 +10,8 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// Screen keeps the page up to date with a model, and survives errors. A part that cannot be drawn stays as it was, and
-// after a failed patch the whole page is rebuilt.
+// Screen keeps the page up to date with a model, and recovers from errors. A page part that cannot be drawn keeps its
+// previous content, and after a failed patch the whole page is rebuilt.
 type Screen struct {
 	apply      func(patch []byte) error
 	painter    Painter
@@ -22,12 +22,12 @@ type Screen struct {
 // DrawError reports that a part of the page could not be drawn.
 type DrawError struct {
 	Part string // PartDialog or another name in parts, or one of the constants below
-	Err  error  // a *transaction.Panic, or the error of patch.js
+	Err  error  // a *transaction.Panic, or the error from patch.js
 }
 
 const (
 	partPage  = "page"  // the whole page could not be drawn
-	partPatch = "patch" // the page refused an operation of a patch
+	partPatch = "patch" // patch.js rejected an operation in a patch
 )
 
 func (e DrawError) Error() string { return fmt.Sprintf("%s is not drawn: %v", e.Part, e.Err) }
@@ -42,8 +42,8 @@ func NewScreen(apply func(patch []byte) error) *Screen {
 	return s
 }
 
-// Show draws the model and patches the page. It returns only the errors that the previous call did not have, so that a
-// part that fails in every picture is reported once.
+// Show draws the model and patches the page. It omits errors for page parts that also failed in the previous call, so
+// that a persistent failure is reported only once.
 func (s *Screen) Show(m *app.Model) (newErrors []DrawError) {
 	errs := s.drawAndApply(m)
 	for _, err := range errs {
@@ -55,11 +55,11 @@ func (s *Screen) Show(m *app.Model) (newErrors []DrawError) {
 	return newErrors
 }
 
-// drawAndApply draws the scene, computes the patch from the one on the page, and applies it.
+// drawAndApply draws a new scene, computes the patch from the scene that is on the page, and applies the patch.
 func (s *Screen) drawAndApply(m *app.Model) (errs []DrawError) {
 	defer func() {
 		if cause := transaction.Recovered(recover()); cause != nil {
-			// The page still shows the last picture, and the next patch starts from there.
+			// The page still shows the previous scene, so the next patch can start from s.shown.
 			s.painter = Painter{recoverPanics: true}
 			errs = append(errs, DrawError{partPage, cause})
 		}
@@ -82,14 +82,14 @@ func (s *Screen) drawAndApply(m *app.Model) (errs []DrawError) {
 type Painter struct {
 	builder  ui.Builder
 	model    *app.Model
-	revision int // the model's revision in the last picture
+	revision int // the model's revision when the previous scene was drawn
 
-	// If recoverPanics is set, a part whose draw function panics keeps its last picture. Otherwise Draw panics.
+	// If recoverPanics is set, a page part that panics keeps its previous content. Otherwise Draw panics.
 	recoverPanics bool
 	panics        [len(parts)]*transaction.Panic // the panic from drawing each part; nil if the part was drawn
 }
 
-// Draw draws the whole page. It reuses what has not changed since the last picture.
+// Draw draws the whole page. It reuses the groups that have not changed since the previous call.
 func (p *Painter) Draw(m *app.Model) vdom.Scene {
 	b := &p.builder
 	if p.model == m && p.revision == m.Revision() {
@@ -112,7 +112,7 @@ func (p *Painter) Draw(m *app.Model) vdom.Scene {
 	return b.EndPicture()
 }
 
-// drawPart draws one part of the page. If that panics and recoverPanics is set, the part keeps its last picture.
+// drawPart draws parts[i]. If it panics and recoverPanics is set, the page part keeps its previous content.
 func (p *Painter) drawPart(b *ui.Builder, i int, m *app.Model) {
 	if p.recoverPanics {
 		defer func() {
@@ -125,7 +125,7 @@ func (p *Painter) drawPart(b *ui.Builder, i int, m *app.Model) {
 	parts[i].draw(b, m)
 }
 
-// drawErrors returns an error for each part that still shows an earlier picture because drawing it panicked.
+// drawErrors returns an error for each page part that panicked when it was last drawn.
 func (p *Painter) drawErrors() []DrawError {
 	var list []DrawError
 	for i, cause := range p.panics {

@@ -1,5 +1,6 @@
-// Package truth has only tests. They compare what the scene draws with a twin cluster's RawNodes, disks and state machines. They don't
-// use core/view, from which the scene is drawn.
+// Package truth contains only tests, which check that the page shows the cluster's real state. They compare the scene
+// with the RawNodes, disks and state machines of a second cluster that has run the same events. The expected values
+// don't come from core/view, because the scene is drawn from it.
 //
 // Read truth_test.go, then oracle_test.go and judge_test.go. Each script in testdata reaches a state that is easy to draw wrongly.
 //
