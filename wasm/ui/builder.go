@@ -7,31 +7,33 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// Builder collects the groups of one picture after the other, and the elements of the group that is being drawn. Every draw
-// function writes to a builder. The zero value is ready to use.
+// Builder builds successive scenes. Every draw function adds its groups and elements to a Builder. The zero value is
+// ready to use.
 //
-// A group is cached under its key together with a stamp: a comparable value that holds everything the group is drawn from.
-// As long as the stamp is equal, the cached group is reused and its draw function is not called.
+// A group is cached under its key together with a stamp: a comparable value that holds everything the group is drawn
+// from. As long as the stamp stays the same, the cached group is reused and its draw function is not called.
 type Builder struct {
 	Look Look // what the current mode shows
 
-	OnlyTimeChanged bool        // the model is the same as in the last picture, except for its clock
-	Previous        vdom.Scene  // the groups that the current part had in the last picture
+	OnlyTimeChanged bool        // only the model's clock has changed since the previous scene
+	Previous        vdom.Scene  // the current page part's groups in the previous scene
 	Stamp           StampBuffer // scratch space in which callers of AddGroupWithTextStamp write their stamp
 
-	dividedScene // the groups so far
+	dividedScene // the scene that is being built
 	last         dividedScene
 	current      *vdom.Group            // the group that is being drawn
-	cache        map[string]*vdom.Group // the groups of the last picture, by key
+	cache        map[string]*vdom.Group // the groups of the previous scene, by key
 	shared       []any                  // see Shared
 }
 
-// AddGroup adds the cached group if its stamp is equal, and otherwise a new one that draw fills. A nil stamp is never equal.
+// AddGroup adds a group to the scene. It reuses the cached group if the stamp is unchanged and not nil. Otherwise it
+// calls draw, which must first add an element with the group's key.
 func (b *Builder) AddGroup(key string, stamp any, draw func()) {
 	b.AddAnimatedGroup(key, stamp, nil, draw)
 }
 
-// AddAnimatedGroup is AddGroup with attributes that may change without a redraw.
+// AddAnimatedGroup is like AddGroup, but also sets attributes of the outermost element that can change without a
+// redraw.
 func (b *Builder) AddAnimatedGroup(key string, stamp any, animated []vdom.Attr, draw func()) {
 	if old := b.cache[key]; old != nil && stamp != nil && old.Stamp == stamp {
 		b.Reuse(old.WithAnimated(animated))
@@ -40,8 +42,8 @@ func (b *Builder) AddAnimatedGroup(key string, stamp any, animated []vdom.Attr, 
 	b.drawGroup(key, stamp, animated, draw)
 }
 
-// AddGroupWithTextStamp is AddGroup for groups that are drawn from lists, which Go cannot compare. The caller first writes
-// the stamp to b.Stamp.
+// AddGroupWithTextStamp is like AddGroup, for groups that are drawn from slices, which Go cannot compare. The caller
+// must first reset b.Stamp and write the stamp to it.
 func (b *Builder) AddGroupWithTextStamp(key string, draw func()) {
 	if old := b.cache[key]; old != nil {
 		if was, ok := old.Stamp.(string); ok && was == string(b.Stamp) {
@@ -52,10 +54,10 @@ func (b *Builder) AddGroupWithTextStamp(key string, draw func()) {
 	b.drawGroup(key, string(b.Stamp), nil, draw)
 }
 
-// Cached returns the group that had a key in the last picture, or nil.
+// Cached returns the cached group with the given key, or nil.
 func (b *Builder) Cached(key string) *vdom.Group { return b.cache[key] }
 
-// Reuse adds groups of an earlier picture.
+// Reuse adds groups from an earlier scene, unchanged.
 func (b *Builder) Reuse(groups ...*vdom.Group) { b.scene = append(b.scene, groups...) }
 
 // drawGroup adds a new group, which draw fills. The first element must have the group's key.

@@ -12,17 +12,17 @@ import (
 	"glassraft/wasm/picture/table"
 )
 
-// Clashes holds what the picture marks as broken, by node. It is comparable.
+// Clashes holds each node's Clash, indexed by node ID. It is comparable, so it can be used in a stamp.
 type Clashes [core.NodesMax + 1]Clash
 
-// Clash is what one node has to do with broken guarantees. The checker names the nodes and the entry.
+// Clash says what to highlight on a node that the checker has named in a safety violation.
 type Clash struct {
-	Words say.Text   // for the disc; "" if that isn't marked
-	Index core.Index // the entry that clashes, or is missing; 0 if none does
+	Words say.Text   // a label for the node's circle; "" if the circle isn't highlighted
+	Index core.Index // the conflicting or missing entry; 0 if there is none
 	State bool       // the state machine disagrees with another one, or has given a wrong answer
 }
 
-// ClashesOf returns the marks of the violations whose evidence is still in the picture.
+// ClashesOf returns the highlights for the violations whose evidence is still visible in the current frame.
 func ClashesOf(b *Builder, m *app.Model) *Clashes {
 	return Shared(b, func() *Clashes {
 		all := new(Clashes)
@@ -35,11 +35,13 @@ func ClashesOf(b *Builder, m *app.Model) *Clashes {
 	})
 }
 
+// add highlights the evidence for one violation. Evidence that the frame cannot confirm, such as a wrong answer to a
+// client, is highlighted only until the story gains its next item.
 func (all *Clashes) add(m *app.Model, v check.Violation) {
 	f, h := m.Session.Frame, m.Session.History()
 	nodes := slices.DeleteFunc(slices.Clone(v.Nodes), func(id core.NodeID) bool { _, exists := f.Node(id); return !exists })
 	event, entry := h.Line()[v.Event-1], m.Session.Checks().EntryOf(v)
-	isRecent := h.Story(event).Len() == h.Story(h.At()).Len() // Nothing has mattered since.
+	isRecent := h.Story(event).Len() == h.Story(h.At()).Len() // The story has gained no item since the violation.
 	hasOtherValues := func(id core.NodeID) bool {
 		n, first := &f.Nodes[id-1], &f.Nodes[nodes[0]-1]
 		return n.Up && first.Up && !slices.Equal(n.Values, first.Values)
@@ -68,7 +70,7 @@ func (all *Clashes) add(m *app.Model, v check.Violation) {
 	}
 }
 
-// logsStillShowViolation reports whether the logs of a violation's nodes still show what is wrong with its entry.
+// logsStillShowViolation reports whether the logs of the given nodes still show that entry violates property p.
 func logsStillShowViolation(f *view.Frame, nodes []core.NodeID, p check.Property, entry core.LogID) bool {
 	holders := 0
 	for _, id := range nodes {
@@ -77,7 +79,7 @@ func logsStillShowViolation(f *view.Frame, nodes []core.NodeID, p check.Property
 		}
 	}
 	switch p {
-	case check.LogMatching: // The same index and term stand for different logs.
+	case check.LogMatching: // The violation is that all these logs have the entry, yet differ.
 		return holders == len(nodes)
 	case check.DurableCommit:
 		return slices.ContainsFunc(nodes, func(id core.NodeID) bool {
@@ -89,7 +91,8 @@ func logsStillShowViolation(f *view.Frame, nodes []core.NodeID, p check.Property
 	return holders < len(nodes)
 }
 
-// clashingIndex returns the index to mark. Logs that break Log Matching share the entry, so what is wrong is where they differ before it.
+// clashingIndex returns the index to highlight, which is normally the entry's. Logs that violate Log Matching agree on
+// the entry, so for them it returns the earlier index at which they conflict.
 func clashingIndex(f *view.Frame, nodes []core.NodeID, p check.Property, entry core.LogID) core.Index {
 	first, last := &f.Nodes[nodes[0]-1], &f.Nodes[nodes[len(nodes)-1]-1]
 	if conflict := table.Conflict(&first.Log, &last.Log); p == check.LogMatching && conflict != 0 {
@@ -98,7 +101,7 @@ func clashingIndex(f *view.Frame, nodes []core.NodeID, p check.Property, entry c
 	return entry.Index
 }
 
-// mayHaveEntry reports whether a node has an entry, or may have it in its snapshot.
+// mayHaveEntry reports whether the entry is in the node's log, or the node's snapshot covers its index.
 func mayHaveEntry(n *view.Node, entry core.LogID) bool {
 	e, _ := n.Log.At(entry.Index)
 	return e.ID == entry || entry.Index <= n.CoveredIndex()

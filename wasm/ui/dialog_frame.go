@@ -24,7 +24,7 @@ func (b *Builder) DialogFooter(submit say.Text) {
 	}
 }
 
-// ActionKey adds an action to the help's list of keys, if it has a key.
+// ActionKey adds the action's keyboard shortcut, if it has one, to the list in the help dialog.
 func (b *Builder) ActionKey(list string, a action.Action) {
 	if a.Key != "" {
 		b.Text(list, "help."+string(a.ID), "dt", KeyName(a.Key), "translate", "no")

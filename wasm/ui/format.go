@@ -23,8 +23,7 @@ func Either(condition bool, yes, no string) string {
 	return no
 }
 
-// TermClass returns the class for a term's colour. The term's number is always
-// shown next to it.
+// TermClass returns the CSS class for a term's colour. Colours repeat, but the term's number is always shown too.
 func TermClass[T ~uint64](term T) string {
 	if term == 0 {
 		return "t0"
@@ -38,7 +37,7 @@ func TimeText(t core.Time) string {
 	return fmt.Sprintf("%.1f ms", float64(t)/float64(core.Millisecond))
 }
 
-// NodeName returns the name of a node: S1 in a simulated cluster, and its own in a real one.
+// NodeName returns a node's name, such as S1. For a real etcd cluster, it returns the member's name from the logs.
 func NodeName(m *app.Model, id core.NodeID) string {
 	if n, ok := m.Session.Frame.Node(id); ok {
 		return n.Name

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// PathSet merges all shapes with the same class into one SVG path, because each element costs time in every picture.
+// PathSet merges all shapes with the same class into one SVG path, because each element slows down every redraw.
 type PathSet []*classPath
 
 type classPath struct {
@@ -13,7 +13,7 @@ type classPath struct {
 	d     strings.Builder
 }
 
-// ForClass returns the path with a class, and adds it if it is new.
+// ForClass returns the builder for the data of the path with the given class, and creates that path if necessary.
 func (all *PathSet) ForClass(class string) *strings.Builder {
 	for _, p := range *all {
 		if p.class == class {

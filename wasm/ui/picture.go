@@ -2,25 +2,25 @@ package ui
 
 import "glassraft/wasm/vdom"
 
-// dividedScene is a scene that is divided into the parts of the page.
+// dividedScene is a scene that records which groups belong to which page part.
 type dividedScene struct {
 	scene      vdom.Scene
-	partStarts []int // the index in scene at which each part begins and, once the picture has ended, the end of the last one
+	partStarts []int // the index in scene at which each page part begins; EndPicture appends len(scene)
 }
 
-// BeginPicture starts the picture of a model that has changed.
+// BeginPicture starts a new scene after the model has changed.
 func (b *Builder) BeginPicture(look Look) {
 	b.BeginLaterPicture()
 	b.Look, b.OnlyTimeChanged, b.shared = look, false, nil
 }
 
-// BeginLaterPicture starts a picture of the same model as the last one, at another time.
+// BeginLaterPicture starts a new scene when only the model's clock has changed.
 func (b *Builder) BeginLaterPicture() {
 	b.OnlyTimeChanged, b.last = true, b.dividedScene
 	b.dividedScene = dividedScene{make(vdom.Scene, 0, len(b.last.scene)+16), make([]int, 0, len(b.last.partStarts))}
 }
 
-// BeginPart starts the next part of the page. Every picture must have the same parts, even if they stay empty.
+// BeginPart starts the next page part. Every scene must have the same page parts in the same order, even empty ones.
 func (b *Builder) BeginPart() {
 	part, starts := len(b.partStarts), b.last.partStarts
 	b.partStarts, b.Previous = append(b.partStarts, len(b.scene)), nil
@@ -29,13 +29,13 @@ func (b *Builder) BeginPart() {
 	}
 }
 
-// KeepPart gives the current part the groups that it had in the last picture, in place of those that it has drawn so far.
+// KeepPart discards what the current page part has drawn so far, and reuses its groups from the previous scene.
 func (b *Builder) KeepPart() {
 	start := b.partStarts[len(b.partStarts)-1]
 	b.current, b.scene = nil, append(b.scene[:start], b.Previous...)
 }
 
-// EndPicture returns the finished picture.
+// EndPicture returns the finished scene.
 func (b *Builder) EndPicture() vdom.Scene {
 	if !vdom.SameGroups(b.last.scene, b.scene) { // Otherwise the keys are known to be unique.
 		vdom.DeduplicateGroupKeys(b.scene)
@@ -50,8 +50,8 @@ func (b *Builder) EndPicture() vdom.Scene {
 	return b.scene
 }
 
-// Shared returns the value of type T that several parts draw from, such as the layout of the stage. The first caller creates it,
-// and it lasts for as long as only the time changes.
+// Shared returns a value that several page parts need, such as the layout of the stage. There is one value for each
+// type T. The first caller creates it, and it is cached until the next BeginPicture.
 func Shared[T any](b *Builder, create func() *T) *T {
 	for _, value := range b.shared {
 		if found, ok := value.(*T); ok {

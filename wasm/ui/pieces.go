@@ -8,36 +8,37 @@ import (
 	"glassraft/wasm/picture/stage"
 )
 
-// This file has the pieces that look the same wherever the picture shows them. pieces.css has their styles.
+// This file draws the SVG shapes that appear in several places in the picture. Their styles are in pieces.css.
 
 // Label draws a line of text. at is the middle of its baseline, unless the class is "start" or "end".
 func (b *Builder) Label(parent, key string, text say.Text, at stage.Pixel, size float64, class string) string {
 	return b.Text(parent, key, "svg:text", text, "x", Coord(at.X), "y", Coord(at.Y), "font-size", Coord(size), "class", class)
 }
 
-// Tag draws a few words on a small plate, whose centre is at. The class "light" gives it the colour of the page.
+// Tag draws a short text on a rounded rectangle, centred on the given point. The class "light" gives the rectangle the
+// page's background colour.
 func (b *Builder) Tag(parent, key string, text say.Text, at stage.Pixel, size float64, class string) {
 	b.Add(parent, key, "svg:g", "class", "tag "+class)
 	b.RoundedBox(key, key+".plate", "", TagBox(text, at, size), size*0.4)
 	b.Label(key, key+".words", Spaced(text), at.Plus(stage.Pixel{Y: 0.35}, size), size, "")
 }
 
-// TagBox returns the room that a tag takes.
+// TagBox returns the bounding box of a tag.
 func TagBox(text say.Text, at stage.Pixel, size float64) stage.Box {
 	return stage.BoxAround(at, stage.TextWidth(say.Shown(text), size)+size*1.2, size*1.64)
 }
 
-// Entry is an entry as a box shows it, in a log or in a message.
+// Entry holds what EntryBox shows of a log entry, whether in a log or in a message.
 type Entry struct {
 	Term  core.Term
-	Lines [2]say.Text // below the term: its write, and the write's session. Either may be empty
+	Lines [2]say.Text // shown below the term: the entry's write and its client session; either may be empty
 	Class string      // such as "committed" or "unsaved"
 }
 
-// EntrySize is the size of the type in the lines below an entry's term.
+// EntrySize is the font size of Entry.Lines.
 const EntrySize = 14
 
-// EntryBox draws an entry. If there is room, it says "term 4", so that nobody takes the number for an index.
+// EntryBox draws an entry. If there is room, it writes "term 4" instead of "4", which could be mistaken for an index.
 func (b *Builder) EntryBox(parent, key string, box stage.Box, e Entry) {
 	const pitch, wordSize = 17, 12.0
 	b.Add(parent, key, "svg:g", "class", "entry-box "+TermClass(e.Term)+" "+e.Class)
@@ -72,8 +73,8 @@ func (b *Builder) EntryBox(parent, key string, box stage.Box, e Entry) {
 	}
 }
 
-// Slab draws a snapshot that has replaced entries. holds is what it holds, and may be empty. It keeps the term of its last
-// entry in a box of the width lastWidth.
+// Slab draws a snapshot in place of the compacted entries. contents summarises the snapshot's data, and may be empty.
+// The term of the snapshot's last entry appears at the right end, in a box of width lastWidth.
 func (b *Builder) Slab(parent, key string, box stage.Box, contents say.Text, last core.Term, lastWidth float64) {
 	const inset = 5
 	b.Add(parent, key, "svg:g", "class", "slab")

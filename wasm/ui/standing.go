@@ -8,8 +8,9 @@ import (
 	"glassraft/core/view"
 )
 
-// StandingOf returns the word for a node's kind of membership. Unlike Node.Standing, it doesn't call a new member "outside".
-// It returns "" if the configurations don't tell yet.
+// StandingOf returns the label for a node's membership status. This is normally n.Standing. However, a node that is
+// outside its own configuration is "joining" if a newer configuration includes it, and otherwise gets "" while
+// AwaitsChange is true.
 func StandingOf(n *view.Node, f *view.Frame) say.Text {
 	if n.Standing != view.StandingOutside {
 		return n.Standing
@@ -22,8 +23,8 @@ func StandingOf(n *view.Node, f *view.Frame) say.Text {
 	return When(!AwaitsChange(f, n.ID), n.Standing)
 }
 
-// AwaitsChange reports whether a membership change may be committed that neither a node nor any running voter has applied, as
-// after a power cut. Their configurations then don't tell who is a member.
+// AwaitsChange reports whether there may be a committed membership change that neither node id nor any running voter
+// has applied, for example after a power cut. If so, their configurations may be out of date.
 func AwaitsChange(f *view.Frame, id core.NodeID) bool {
 	var applied core.Index
 	for i := range f.Nodes {

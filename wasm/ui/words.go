@@ -12,7 +12,7 @@ import (
 
 // The functions that join texts leave out the empty ones, together with their punctuation.
 
-// Commas joins clauses. Some languages separate those with another sign than the items of a list, which say.Commas joins.
+// Commas joins clauses with commas. For the items of a list, use say.Commas: some languages punctuate them differently.
 func Commas(items ...say.Text) string { return say.Join("{clauses}, {clause}", items...) }
 
 func Semicolons(items ...string) string { return say.Join("{items}; {item}", items...) }
@@ -27,7 +27,7 @@ func WithFullStop(text string) string { return say.Fill("{text}.", text) }
 
 func TermText(term any) string { return say.Fill("term {term}", term) }
 
-// VoteText says whom a follower has voted for, until it knows a leader. It returns "" for any other node.
+// VoteText says whom a follower has voted for. It returns "" unless n is a follower that has voted and knows no leader.
 func VoteText(n *view.Node) say.Text {
 	switch {
 	case n.Role != core.Follower.String() || n.Vote == 0 || n.Leader != 0 || n.Unknown != nil:
@@ -38,8 +38,8 @@ func VoteText(n *view.Node) say.Text {
 	return say.Fill("voted for {candidate}", n.Vote)
 }
 
-// UnreachableText names the nodes that a node can't send to, although no wall divides the network between them. It returns "" if
-// there are none.
+// UnreachableText lists the nodes to which id's link is cut, except those that a wall already separates from it. It
+// returns "" if there are none.
 func UnreachableText(m *app.Model, id core.NodeID) say.Text {
 	var names []string
 	for _, link := range m.Session.Frame.Links {
@@ -55,14 +55,14 @@ func UnreachableText(m *app.Model, id core.NodeID) say.Text {
 
 func AndMore(count int) string { return say.Count(count, "and {n} more", "and {n} more") }
 
-// Spaced returns a text as it is shown, with the space that separates it from the next element. A full-width colon or
-// full stop has that space built in.
+// Spaced translates a text, and appends a space to separate it from the next element. It adds none after a full-width
+// colon or full stop, whose glyph already includes the space.
 func Spaced(text say.Text) string {
 	text = say.Shown(text)
 	return text + When(!strings.HasSuffix(text, "：") && !strings.HasSuffix(text, "。"), " ")
 }
 
-// RequestText describes a client's request. A read names only its key.
+// RequestText describes a client's request. For a read, request is just the key.
 func RequestText(request string, isRead bool) string {
 	if isRead {
 		// Translators: a client's request to read a key.
@@ -71,7 +71,8 @@ func RequestText(request string, isRead bool) string {
 	return request
 }
 
-// FirstSentence splits a text as it is shown after its first sentence, if that is short enough to be set in bold.
+// FirstSentence translates a text and splits off its first sentence, for display in bold. If that sentence is too long
+// or is the only one, it returns "" and the whole text.
 func FirstSentence(text string) (first, rest string) {
 	text = say.Shown(text)
 	for _, end := range []string{"。", ". "} {
@@ -82,16 +83,16 @@ func FirstSentence(text string) (first, rest string) {
 	return "", text
 }
 
-// LetterCount is stage.LetterCount.
+// LetterCount returns the width of a text in Latin letters; see stage.LetterCount.
 func LetterCount(text string) int { return stage.LetterCount(text) }
 
 // ShownLength returns the width of a text in the reader's language, in Latin letters.
 func ShownLength(text say.Text) int { return LetterCount(say.Shown(text)) }
 
-// Clip is stage.Clip.
+// Clip shortens a text to the width of limit Latin letters; see stage.Clip.
 func Clip(text string, limit int) string { return stage.Clip(text, limit) }
 
-// LogIDText returns an entry's place, as in "index 6, term 2".
+// LogIDText formats an entry's ID, as in "index 6, term 2".
 func LogIDText(id core.LogID) say.Text {
 	return say.Fill("index {index}, term {term}", id.Index, id.Term)
 }
