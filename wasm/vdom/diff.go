@@ -5,8 +5,11 @@ import (
 	"sort"
 )
 
-// Patch returns the operations that turn one scene into another, in the form that
-// patch.js reads: a JSON array of arrays. An empty patch is "[]".
+// Patch returns the operations that turn one scene into another, in the form that patch.js reads: a JSON array of
+// arrays. An empty patch is "[]".
+//
+// Each operation begins with a letter: c creates an element, m moves it, r removes it, a sets an attribute, d deletes
+// an attribute, t sets the text, v sets a control's value, and e empties the page.
 func Patch(before, after Scene) []byte {
 	w := &patchWriter{out: append(make([]byte, 0, 64*len(after)+2), '[')}
 	if SameGroups(before, after) {
@@ -86,18 +89,19 @@ func SameGroups(before, after Scene) bool {
 	return true
 }
 
+// sameElement reports whether a and b describe the same DOM node. Their attributes and text may differ.
 func sameElement(a, b *Element) bool { return a.Key == b.Key && a.Parent == b.Parent && a.Tag == b.Tag }
 
-// sibling is a group or an element among those with the same parent.
+// sibling describes one child of a parent in the new scene. The child is either a group or an element.
 type sibling struct {
-	newIndex int  // the sibling's index in the new picture
-	oldIndex int  // the sibling's index in the old picture; valid only if kept is true
+	newIndex int  // its index in the new scene, or in the new group's Elements
+	oldIndex int  // likewise in the old scene or group; valid only if kept is true
 	kept     bool // the sibling is already in the DOM
 	moved    bool // the sibling is kept, but must be moved
 }
 
-// markMoved marks the fewest siblings that must move to turn the old order into the new one. The
-// others are the longest increasing subsequence of the old indexes.
+// markMoved marks the fewest siblings that must move to turn the old order into the new one. The siblings that stay put
+// form a longest increasing subsequence of the old indexes.
 func markMoved(siblings []sibling) {
 	if inOrder(siblings) {
 		return
@@ -138,8 +142,8 @@ func inOrder(siblings []sibling) bool {
 	return true
 }
 
-// createGroup writes the operations that create a group. Its elements are in document order, so each is appended to its
-// parent.
+// createGroup writes the operations that create a group before the sibling nextKey. Parents come first in a group and
+// siblings are in order, so each inner element can be appended to its parent.
 func (w *patchWriter) createGroup(g *Group, nextKey string) {
 	w.createElement(&g.Elements[0], nextKey, g.Animated...)
 	for i := range g.Elements[1:] {
@@ -148,7 +152,7 @@ func (w *patchWriter) createGroup(g *Group, nextKey string) {
 }
 
 // createElement writes the operation that creates an element with its text and attributes. The element is inserted
-// before a sibling, or appended if before is "".
+// before the sibling nextKey, or appended if nextKey is "".
 func (w *patchWriter) createElement(e *Element, nextKey string, animated ...Attr) {
 	w.writeInsertOp("c", nextKey, e.Key, e.Parent, e.Tag)
 	w.appendOperands(e.Text)
@@ -195,8 +199,8 @@ func SameElements(before, after []Element) bool {
 	return true
 }
 
-// diffElements writes the differences between a group's elements. Removals come first,
-// because an element accepts text only when it has no children.
+// diffElements handles a group in which elements were added, removed or moved. Removals come first, because patch.js
+// sets the text of an element only if it has no children.
 func (w *patchWriter) diffElements(was, is *Group) {
 	before, after := was.Elements, is.Elements
 	children, kept := matchElements(before, after)
@@ -225,8 +229,8 @@ func (w *patchWriter) diffElements(was, is *Group) {
 	}
 }
 
-// matchElements returns the children of each new element, and whether each old element is kept. An element
-// is kept only if its parent is, too.
+// matchElements matches old and new elements by key. children[i] lists the children of after[i], and kept[i] reports
+// whether before[i] stays in the DOM. An element is kept only if its parent is too.
 func matchElements(before, after []Element) (children [][]sibling, kept []bool) {
 	old := make(map[string]int, len(before))
 	for i := range before {
@@ -245,8 +249,8 @@ func matchElements(before, after []Element) (children [][]sibling, kept []bool) 
 	return children, kept
 }
 
-// parentIndexes returns the index of each element's parent; 0 for the first element. The parent or a
-// sibling comes shortly before an element, so looking back is faster than a map.
+// parentIndexes returns the index of each element's parent, and 0 for the first element. An element's parent or one of
+// its siblings is usually just before it, so scanning backwards is faster than building a map.
 func parentIndexes(elements []Element) []int {
 	parent := make([]int, len(elements))
 	for i := range elements {

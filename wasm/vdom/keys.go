@@ -2,9 +2,8 @@ package vdom
 
 import "fmt"
 
-// Keys are unique on the page, and patch.js refuses duplicates. Two siblings with the same
-// key are a bug in the code that drew them, but the page should still show both: the second
-// one gets another key, and so does everything inside it.
+// Keys must be unique on the page, and patch.js rejects duplicates. A duplicate key is a bug in the drawing code, but
+// the page should still show both elements. The functions in this file therefore give the later element a new key.
 
 // DeduplicateKeys makes the keys of a group's elements unique.
 func DeduplicateKeys(elements []Element) {
@@ -19,7 +18,8 @@ func DeduplicateKeys(elements []Element) {
 		return
 	}
 	clear(taken)
-	newKeys := make(map[string]string, len(elements)) // maps an original key to the key that its latest element got
+	// newKeys maps an original key to the new key of the latest element that had it.
+	newKeys := make(map[string]string, len(elements))
 	for i := range elements {
 		e := &elements[i]
 		if parent, inside := newKeys[e.Parent]; inside {
@@ -31,12 +31,13 @@ func DeduplicateKeys(elements []Element) {
 	}
 }
 
-// DeduplicateGroupKeys makes the keys of groups unique. It renames copies, because other scenes may share a group.
+// DeduplicateGroupKeys makes the keys of a scene's groups unique. It replaces each duplicate with a renamed copy,
+// because other scenes may share the original.
 func DeduplicateGroupKeys(s Scene) {
 	taken := make(map[string]bool, len(s))
 	for i, g := range s {
 		if g.IsRoot {
-			continue // The key of a region of the page cannot change.
+			continue // A root's key is fixed in index.html.
 		}
 		if key := uniqueKey(taken, g.Key()); key != g.Key() {
 			s[i] = g.withKeySuffix(key[len(g.Key()):])

@@ -32,8 +32,7 @@ func (w *patchWriter) appendOperands(operands ...string) {
 	w.out = append(w.out, ']')
 }
 
-// writeInsertOp writes an operation that inserts an element before a sibling, or at the end
-// if before is "".
+// writeInsertOp writes an operation that inserts an element before the sibling nextKey, or at the end if nextKey is "".
 func (w *patchWriter) writeInsertOp(name, nextKey string, operands ...string) {
 	w.writeOp(append([]string{name}, operands...)...)
 	w.out = append(w.out[:len(w.out)-1], ',')
@@ -44,8 +43,8 @@ func (w *patchWriter) writeInsertOp(name, nextKey string, operands ...string) {
 	w.out = append(appendJSONString(w.out, nextKey), ']')
 }
 
-// finish writes the values of controls and returns the patch. Values come last, because a select accepts one only once
-// its options exist.
+// finish writes the values of form controls and returns the patch. Values come last, because a select element accepts a
+// value only once its options exist.
 func (w *patchWriter) finish() []byte {
 	for _, e := range w.values {
 		w.writeOp("v", e.Key, e.Value)

@@ -6,24 +6,23 @@ import (
 	"glassraft/core/say"
 )
 
-// Scene lists what is on the page, as groups. Groups with the same parent appear
-// in this order.
+// Scene lists the groups on the page. Groups with the same parent appear in the DOM in this order.
 type Scene []*Group
 
-// Group is one element of the page with everything inside it. It is redrawn only
-// when its content has changed, and two scenes may share it.
+// Group is an element together with all its descendants. It is the unit of caching: successive scenes can share an
+// unchanged group, which Patch then skips.
 type Group struct {
 	// Elements begins with the outermost element. Parents come before their children,
 	// and siblings are in order.
 	Elements []Element
-	// Animated holds attributes of the first element that may change while the
-	// rest stays the same. Their names differ from those in its Attrs.
+	// Animated holds further attributes of the first element, which can change without redrawing the group. Their names
+	// must differ from those in that element's Attrs.
 	Animated []Attr
-	// IsRoot is set if the first element is a root of index.html. It is then the only
-	// element, and only its attributes and text are set.
+	// IsRoot is set if the first element is a root. The group then has no other elements, and only sets the root's
+	// attributes and text.
 	IsRoot bool
 
-	// Stamp holds the inputs that the group was drawn from, for those who reuse groups. A patch ignores it.
+	// Stamp is the cache key that ui.Builder compares before it reuses the group. Patch ignores it.
 	Stamp any
 }
 
@@ -32,7 +31,7 @@ func (g *Group) Key() string { return g.Elements[0].Key }
 // Element is one element of the page. Its key is unique and never changes.
 type Element struct {
 	Key    string
-	Parent string // the key of the parent element, or the data-root attribute of an element of index.html
+	Parent string // the key of the parent element, which may be a root
 	Tag    string // the tag name, with the prefix "svg:" for SVG elements
 	Attrs  []Attr // in the order in which they were added; names are unique
 	Text   string // the text content; only for an element without children
@@ -54,7 +53,7 @@ func (s Scene) All() []Element {
 	return all
 }
 
-// WithAnimated returns g if it has these animated attributes, and otherwise a copy that has them and shares g's elements.
+// WithAnimated returns g with the given animated attributes. If they differ from g's, it returns a shallow copy.
 func (g *Group) WithAnimated(animated []Attr) *Group {
 	if slices.Equal(g.Animated, animated) {
 		return g
@@ -62,8 +61,8 @@ func (g *Group) WithAnimated(animated []Attr) *Group {
 	return &Group{Elements: g.Elements, Animated: animated, Stamp: g.Stamp}
 }
 
-// Add adds an element to the group and returns its key; pairs are attribute names and values.
-// It skips empty values, so callers can write conditions inline. The values that people read or hear are translated.
+// Add adds an element to the group and returns its key; pairs are attribute names and values. It skips empty values, so
+// callers can write conditions inline. It translates the values of user-facing attributes, such as title.
 func (g *Group) Add(parent, key, tag string, pairs ...string) string {
 	e := Element{Key: key, Parent: parent, Tag: tag, Attrs: make([]Attr, 0, len(pairs)/2)}
 	for i := 0; i+1 < len(pairs); i += 2 {
@@ -79,7 +78,8 @@ func (g *Group) Add(parent, key, tag string, pairs ...string) string {
 	return key
 }
 
-// AddText adds an element that contains only text. The text is translated, unless the element is code or has translate="no".
+// AddText adds an element that contains only text. The text is translated, unless the tag is code, pre or kbd, or the
+// element has translate="no".
 func (g *Group) AddText(parent, key, tag string, text say.Text, pairs ...string) string {
 	g.Add(parent, key, tag, pairs...)
 	e := &g.Elements[len(g.Elements)-1]
