@@ -1,4 +1,4 @@
-// Package english formats counts and lists, and shortens texts for the page and the command. The engine has a similar package,
+// Package english formats counts and lists, and shortens texts, for the web app and the glassraft command. It resembles
 // core/internal/english, which packages outside core cannot import.
 //
 //	english.Count(2, "event")     // 2 events

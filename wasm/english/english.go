@@ -7,7 +7,7 @@ import (
 	"glassraft/core/say"
 )
 
-// Count returns a number with its noun, whose plural must only add an s: "1 vote", "2 votes".
+// Count returns a number with its noun, as in "1 vote" or "2 votes". The noun must form its plural by adding an s.
 func Count(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
@@ -15,7 +15,7 @@ func Count(n int, noun string) string {
 	return strconv.Itoa(n) + " " + noun + "s"
 }
 
-// Names returns the name of each value, such as a node.
+// Names returns the result of each value's String method.
 func Names[T fmt.Stringer](values []T) []string {
 	names := make([]string, len(values))
 	for i, value := range values {
@@ -24,7 +24,7 @@ func Names[T fmt.Stringer](values []T) []string {
 	return names
 }
 
-// List names values in a sentence: "S1, S2 and S4".
+// List joins values for use in a sentence: "S1, S2 and S4".
 func List[T fmt.Stringer](values []T) string { return say.List(Names(values)) }
 
 // Clip shortens a text to at most limit characters. If it cuts off the end, the last character is "…".

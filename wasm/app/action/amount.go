@@ -9,7 +9,7 @@ import (
 	"glassraft/core/script"
 )
 
-// Units maps what may follow a number to its factor. The key "" is for a number without a unit.
+// Units maps each unit that may follow a number to its multiplier. The key "" is for a number without a unit.
 type Units map[string]float64
 
 // The units of a core.Permille, and of a plain count.
@@ -18,7 +18,7 @@ var (
 	Count   = Units{"": 1}
 )
 
-// TimeUnits returns the units of a core.Time. A number without a unit is multiplied by bare, or refused if that is 0.
+// TimeUnits returns the units of a core.Time. A number without a unit is in defaultUnit, or is rejected if that is 0.
 func TimeUnits(defaultUnit core.Time) Units {
 	const ms, s = float64(core.Millisecond), float64(1000 * core.Millisecond)
 	return Units{
@@ -35,7 +35,7 @@ func ParseAmount[T ~int | ~int64](v Values, field string, units Units, least, mo
 	number, err := strconv.ParseFloat(strings.TrimSuffix(text, unit), 64)
 	factor := units[strings.ToLower(strings.TrimSpace(unit))]
 	amount := math.Round(number * factor)
-	isFraction := factor == 1 && amount != number // There is no half client or half tick.
+	isFraction := factor == 1 && amount != number // Counts, such as of clients or ticks, must be whole.
 	isInRange := amount >= float64(least) && amount <= float64(most)
 	if err == nil && factor != 0 && !isFraction && isInRange {
 		return T(amount), nil

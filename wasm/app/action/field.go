@@ -23,7 +23,7 @@ type Field struct {
 	Required bool // the value must not be empty
 	CatchAll bool // errors about arguments that have no field of their own are shown next to this field
 
-	// CurrentHint returns a hint that depends on the run or on the form's values, in place of Hint. It may be nil.
+	// CurrentHint, if not nil, overrides Hint with a text that depends on the run or on the form's values.
 	CurrentHint func(Values) say.Text
 	// Options returns the options of a SelectField. It is nil for other kinds.
 	Options func() []Option
@@ -31,8 +31,8 @@ type Field struct {
 	Known func() (string, bool)
 	// Default returns the initial value. If it is nil, the field is empty at first.
 	Default func() string
-	// Current returns the setting's present value for what the fields before it have chosen, in place of Default. The field
-	// follows those choices until the user edits it. It may be nil.
+	// Current, if not nil, overrides Default with a value that depends on the earlier fields, such as the present
+	// setting of the chosen node. The value is recomputed whenever the form changes, until the user edits this field.
 	Current func(Values) string
 }
 
@@ -108,15 +108,16 @@ func FieldError(field string, template say.Text, values ...any) error {
 	return core.ArgumentError{Argument: field, Err: say.Error(template, values...)}
 }
 
-// errorClasses are the engine's sentinel errors. A form leaves out their text, and shows only the details that follow it.
+// errorClasses are package core's sentinel errors. A form omits their text, and shows only the details that follow it.
 var errorClasses = []error{core.ErrMalformed, core.ErrOutOfRange, core.ErrConfig, core.ErrLimit, core.ErrNothingNew, core.ErrNothingPending}
 
-// Reason returns the text of an error for a form: without the command that was refused, and without the engine's class of error.
+// Reason returns the text that a form shows for an error. It strips the rejected command and the errorClasses prefix.
 func Reason(err error) string {
 	if about, is := errors.AsType[core.ArgumentError](err); is {
 		err = about.Err
 	}
-	if _, why, _ := strings.Cut(err.Error(), ": "); errors.Is(err, script.ErrExpectation) { // Only the form “Run until” has one.
+	// Only the "Run until" form can fail with ErrExpectation.
+	if _, why, _ := strings.Cut(err.Error(), ": "); errors.Is(err, script.ErrExpectation) {
 		return say.Fill("it didn’t become true, so the run hasn’t moved. At the end of the attempt: {reason}", why)
 	}
 	text := err.Error()
@@ -125,7 +126,8 @@ func Reason(err error) string {
 			text = details
 		}
 	}
-	return say.Edit(text, strings.NewReplacer("legal: ", "expected ").Replace) // The engine must keep its wording, because scripts state it.
+	// Reword the error here, not in core, because the expected output of scripts contains core's exact wording.
+	return say.Edit(text, strings.NewReplacer("legal: ", "expected ").Replace)
 }
 
 // Quote puts what the user typed in quotation marks, for a FieldError.
@@ -151,7 +153,7 @@ func ConditionField(example string) Field {
 	}
 }
 
-// ParseNode parses the value of the field "node".
+// ParseNode parses the value of the "node" field.
 func ParseNode(text string) (core.NodeID, error) {
 	id, err := strconv.ParseUint(text, 10, 16)
 	if err != nil {

@@ -1,9 +1,9 @@
-// Package transaction has the errors that tell app.Model.Atomically how an update ended: a panic that was caught, and an error
-// that must not roll anything back.
+// Package transaction defines two special errors for app.Model.Atomically, which runs an update as a transaction. Panic
+// wraps a recovered panic, and NoRollback marks an error that must not undo the update.
 //
-// Every other error rolls the whole update back. That works because the page's parts consist of values, so restoring a copy is
-// enough. Code that changes a part must therefore replace maps and pointers, and never write into them. The exceptions are
-// caches, the history (see history.History.Try) and the mode (see session.Mode.Savepoint).
+// Any error without that mark rolls the whole update back, by restoring a shallow copy of the model. Code that changes
+// the model must therefore replace maps and pointers, and never write through them. The exceptions are caches, the
+// history (see history.History.Try) and the mode (see session.Mode.Savepoint).
 //
 //	return transaction.NoRollback(fmt.Errorf("stopped after %d events", n))
 package transaction

@@ -20,7 +20,7 @@ func NoRollback(err error) error {
 	return noRollbackError{err}
 }
 
-// Split separates an error that rolls back from one that NoRollback has marked. At most one result is not nil.
+// Split returns err as report, without its mark, if NoRollback has marked it. Otherwise it returns err as rollback.
 func Split(err error) (rollback, report error) {
 	if marked, is := errors.AsType[noRollbackError](err); is {
 		return nil, marked.error
