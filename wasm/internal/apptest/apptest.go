@@ -18,7 +18,7 @@ import (
 	"glassraft/wasm/picture/panels"
 )
 
-// Page is a session with three nodes in a started browser window, without animation.
+// Page holds the basic components. Its session has a cluster of three nodes, and animation is turned off.
 type Page struct {
 	Window     *browser.Window
 	Notices    *notice.Model
@@ -30,7 +30,7 @@ type Page struct {
 	NowMs int64 // the time that the window's clock returns, in Unix milliseconds
 }
 
-// New returns a page on which nothing has happened yet. It steps by events, so that an action does no more than its own.
+// New returns a page with a new cluster. It steps by events instead of stops, so an action triggers no further events.
 func New(t testing.TB) *Page {
 	t.Helper()
 	p := &Page{Notices: &notice.Model{}, NowMs: 1_000_000}
@@ -59,7 +59,7 @@ func (p *Page) Run(t testing.TB, lines ...string) {
 	}
 }
 
-// Do runs one of a part's actions, which must be possible.
+// Do runs the action with the given ID from actions. The test fails if the action is missing or disabled.
 func (p *Page) Do(t testing.TB, actions []action.Action, id action.ID, arg string) error {
 	t.Helper()
 	table := dispatch.New(p.Session, p.Dialogs, p.Appearance)
@@ -69,7 +69,7 @@ func (p *Page) Do(t testing.TB, actions []action.Action, id action.ID, arg strin
 	return table.Run(action.Invocation{ID: id, Arg: arg})
 }
 
-// Action returns one of a part's actions.
+// Action returns the action with the given ID from actions. The test fails if there is none.
 func Action(t testing.TB, actions []action.Action, id action.ID) action.Action {
 	t.Helper()
 	i := slices.IndexFunc(actions, func(a action.Action) bool { return a.ID == id })

@@ -6,8 +6,8 @@ import (
 	"glassraft/core/say"
 )
 
-// Unpack returns the catalogue whose keys and translations alternate in a text, with zero bytes between them. It returns nil, which
-// stands for English, if there are none.
+// Unpack parses a string of alternating keys and translations, separated by zero bytes. If the string contains no
+// translation, it returns nil, which stands for English.
 func Unpack(packed string) say.Catalogue {
 	parts := strings.Split(packed, "\x00")
 	if len(parts) < 2 {

@@ -1,4 +1,5 @@
-// Package catalogue unpacks the translations that web/src/translate.js hands to the page's three programs.
+// Package catalogue unpacks the translations that web/src/translate.js passes to the web app's three WebAssembly
+// programs.
 //
 // It neither chooses a language nor fetches anything: JavaScript has done that before a program starts.
 //

@@ -8,27 +8,28 @@ import (
 	"glassraft/wasm/app/link"
 )
 
-// HeadBytes is how much of a file Of needs. A link may come late in a mail or a web page.
+// HeadBytes is how much of a file Of needs. It is large because a link to a result may be far down an email or web
+// page.
 const HeadBytes = 256 << 10
 
-// Kind is what a file is. Among files that arrive together, the greatest kind decides what happens to all.
+// Kind is a file's type. The order matters: when several files arrive together, UseOf goes by the greatest Kind.
 type Kind uint8
 
 const (
 	Unknown     Kind = iota
-	PDF              // nothing here can read it
+	PDF              // recognised, but not supported
 	SavedRun         // written by script.Save
-	Script           // ours or one of etcd/raft's, without a challenge
+	Script           // a Glassraft script or an etcd/raft interaction test, without a challenge
 	Timestamped      // a text with a time of day, which may be a log
 	OldOffice        // an .xls or .doc file, or an encrypted document
-	Document         // it may have results, but not in plain text: a spreadsheet, saved mail, or a zip archive without logs
+	Document         // may have results, but not as plain text: a spreadsheet, an email, or a zip archive without logs
 	Zip              // a zip archive whose members are not known yet
-	Log              // also a file that only core/logs can unpack or name
+	Log              // a log, or a binary file that core/logs can unpack or at least identify
 	Challenge        // a script with a challenge, which may be a student's result
 	Results          // a text with a link to a result, or an archive with results
 )
 
-// signatures are the bytes by which binary files are known.
+// signatures are the magic bytes that identify binary files.
 var signatures = []struct {
 	offset int
 	magic  string
@@ -69,7 +70,7 @@ func Of(name string, head []byte) Kind {
 	}
 	text = strings.TrimLeft(text, "\ufeff")
 
-	// A script is known by its first statement, because its comments, requests and expected outputs may hold any text.
+	// Identify a script by its first statement alone. Its comments, requests and expected output may contain any text.
 	if IsScript(text) || isInteractionTest(text) {
 		if hasChallenge(text) {
 			return Challenge
@@ -98,7 +99,8 @@ func IsScript(text string) bool {
 	return is && version != "" && isDigit(version[0])
 }
 
-// isInteractionTest reports whether a text begins like one of etcd/raft's scripts, which have no version.
+// isInteractionTest reports whether a text begins like one of etcd/raft's interaction tests, which have no version
+// line.
 func isInteractionTest(text string) bool {
 	verb := firstWord(firstStatement(text))
 	return verb == "add-nodes" || verb == "log-level" || verb == "subtest"
@@ -113,11 +115,11 @@ func hasChallenge(text string) bool {
 	return false
 }
 
-// linkLengthMin is less than the length of any whole link to a result.
+// linkLengthMin is a lower bound on the length of a complete link to a result.
 const linkLengthMin = 50
 
-// hasResultLink reports whether a text links to a result. In a log, a key may look like the start of a link, so there it must
-// also be as long as one.
+// hasResultLink reports whether a text contains a link to a result. In a log, an etcd key can look like the start of
+// such a link, so a match there must also be at least linkLengthMin long.
 func hasResultLink(text string, isLog bool) bool {
 	text = link.JoinLines(text)
 	for at := link.Index(text, link.ResultWord, 0); at >= 0; at = link.Index(text, link.ResultWord, at+1) {
@@ -138,7 +140,7 @@ func hasLogName(name string) bool {
 	return strings.HasSuffix(name, ".log") || strings.Contains(name, ".log.") || strings.Contains(name, ".log-")
 }
 
-// logMarkers are texts in the logs of etcd and raft, also inside JSON or CSV, and in the errors of etcdctl.
+// logMarkers are strings that identify etcd's and raft's logs, even when quoted in JSON or CSV, and etcdctl's errors.
 var logMarkers = []string{
 	`"level":`, `"level\":`, `"level"":`, "etcdserver", "raft.node: ", " is unhealthy: ",
 	"became follower at term ", "candidate at term ", "became leader at term ",

@@ -10,7 +10,7 @@ import (
 	"unicode/utf16"
 )
 
-// FromUTF16 returns the text of a file in UTF-16, with its byte order mark. It returns false for other files.
+// FromUTF16 decodes a UTF-16 file, and keeps any byte order mark. It returns false if the file isn't UTF-16.
 func FromUTF16(content []byte) (string, bool) {
 	order := utf16Order(content)
 	if order == nil {

@@ -12,22 +12,22 @@ type File struct {
 type Origin uint8
 
 const (
-	Dropped           Origin = iota // or picked, without a hint at what they are
+	Dropped           Origin = iota // dropped, or chosen in a file picker that asks for no particular kind
 	Pasted                          // one text from the clipboard
-	PickedAsChallenge               // the teacher was asked for their challenges
-	PickedAsClass                   // the teacher was asked for their class list
+	PickedAsChallenge               // chosen by a teacher as the challenges to grade against
+	PickedAsClass                   // chosen by a teacher as the class roster
 )
 
 // Use is what the page does with files.
 type Use uint8
 
 const (
-	Open         Use = iota // open the only file as a run or a script; its errors say what else it may be
+	Open         Use = iota // open the single file as a run or a script; if it is neither, the error says so
 	ReadLogs                // explain them as the logs of a cluster
 	Grade                   // grade them as students' results
 	GradeAgainst            // take them as the teacher's challenges
-	GradeClass              // take the first as the class list
-	Unpack                  // find out what the zip archives hold, and ask again
+	GradeClass              // take the first file as the class roster
+	Unpack                  // identify the contents of the zip archives, and call UseOf again
 )
 
 // UseOf returns what to do with files that arrive together. isGrading says that the table of results is open.

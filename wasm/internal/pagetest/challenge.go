@@ -21,7 +21,7 @@ func TwoLeaders(t *testing.T) string {
 	return string(text)
 }
 
-// Visiting returns a page that has started in a browser, and whose course has the challenge TwoLeaders.
+// Visiting returns a page that has received app.Start with the given visit. Its only challenge is TwoLeaders.
 func Visiting(t *testing.T, visit navigation.Visit) *app.Model {
 	m := Page(t, 3)
 	m.Course.Challenges = []web.Challenge{{Name: "two", Number: 1, Title: "Two leaders", Text: TwoLeaders(t)}}
@@ -30,7 +30,7 @@ func Visiting(t *testing.T, visit navigation.Visit) *app.Model {
 	return m
 }
 
-// InChallenge returns a page on which the challenge TwoLeaders is open, after some moves.
+// InChallenge opens the TwoLeaders challenge on a new page, and makes the given moves.
 func InChallenge(t *testing.T, moves ...string) *app.Model {
 	m := Visiting(t, navigation.Visit{Fragment: "challenge.two"})
 	MakeMoves(t, m, moves...)
@@ -49,7 +49,7 @@ func ChallengesArrive(t *testing.T, m *app.Model) error {
 	return m.Update(app.FileFetched{Path: web.ChallengesIndex, Content: AsJSON(t, web.Challenges())})
 }
 
-// AsJSON encodes a value as a file of the site.
+// AsJSON encodes a value as JSON, to stand in for a file that the page fetches.
 func AsJSON(t *testing.T, value any) []byte {
 	content, err := json.Marshal(value)
 	require.NoError(t, err)

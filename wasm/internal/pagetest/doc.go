@@ -1,7 +1,8 @@
-// Package pagetest sets up and drives the whole model of the page, for the tests of its features. To test one part without the
-// others, use package apptest; to look at the picture, package scenetest.
+// Package pagetest sets up and drives a complete app.Model, which it calls a page, for the tests of the web app's
+// features. To test one component in isolation, use package apptest. To check what is drawn, use package scenetest.
 //
-// Read page.go first. setups.go and challenge.go have pages in common states, and browser.go has a browser with tabs and storage.
+// Read page.go first. setups.go and challenge.go create pages in common states, and browser.go has a fake browser with
+// tabs and storage.
 //
 //	m := pagetest.Page(t, 3)
 //	pagetest.Until(t, m, pagetest.HasLeader)

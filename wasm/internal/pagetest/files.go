@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Path returns the path of a file or a pattern that is relative to the root of the repository.
+// Path converts a file name or pattern that is relative to the repository's root into one that the test can open.
 func Path(t require.TestingT, name string) string {
 	for folder := "."; ; folder = filepath.Join(folder, "..") {
 		if _, err := os.Stat(filepath.Join(folder, "go.mod")); err == nil {

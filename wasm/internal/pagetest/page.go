@@ -25,7 +25,7 @@ const StepsMax = 5_000
 // Three is the line of a script that starts a cluster of three nodes.
 const Three = "add-nodes 3 voters=(1,2,3)\n"
 
-// CourseLessons is parsed only once.
+// CourseLessons holds the built-in lessons, so that they are parsed only once.
 var CourseLessons = web.Lessons()
 
 // Page returns a page with a new cluster, without animation.
@@ -37,7 +37,7 @@ func Page(t require.TestingT, nodes int) *app.Model {
 	return m
 }
 
-// ByEvents sets a page's switch to events, so that a step is one event and an action does no more than its own.
+// ByEvents makes a page step by events instead of stops, so an action triggers no further events.
 func ByEvents(m *app.Model) *app.Model {
 	m.Session.ByEvents = true
 	return m
@@ -49,7 +49,7 @@ func Press(t require.TestingT, m *app.Model, id action.ID) {
 	require.NoError(t, m.Update(app.Act{ID: id}))
 }
 
-// Click clicks something with an argument.
+// Click runs an action with an argument, as a click on a node or a message does. The action must succeed.
 func Click(t require.TestingT, m *app.Model, id action.ID, arg string) {
 	require.NoError(t, m.Update(app.Act{ID: id, Arg: arg}))
 }
@@ -87,7 +87,7 @@ func HasMessages(n int) func(*view.Frame) bool {
 	return func(f *view.Frame) bool { return len(f.Messages) >= n }
 }
 
-// Led returns a page with a leader, and the leader.
+// Led returns a new page that has run until a leader was elected, and that leader.
 func Led(t require.TestingT, nodes int) (*app.Model, *view.Node) {
 	m := Page(t, nodes)
 	Until(t, m, HasLeader)
@@ -101,7 +101,7 @@ func Leader(t require.TestingT, m *app.Model) *view.Node {
 	return n
 }
 
-// FrameOf decodes the frame of the API.
+// FrameOf returns the current frame as the JavaScript API reports it, decoded from JSON.
 func FrameOf(t testing.TB, m *app.Model) map[string]any {
 	t.Helper()
 	text, err := m.FrameJSON()
@@ -111,7 +111,7 @@ func FrameOf(t testing.TB, m *app.Model) map[string]any {
 	return frame
 }
 
-// Act does an action, which must be possible.
+// Act is like Click, but first asserts that the action is enabled.
 func Act(t require.TestingT, m *app.Model, id action.ID, arg string) {
 	a, ok := m.Dispatcher.ByID(id)
 	require.True(t, ok, id)
@@ -127,15 +127,15 @@ func TypeQuery(t require.TestingT, m *app.Model, text string) {
 	require.NoError(t, m.Update(app.Input{Field: dialog.QueryField, Text: text}))
 }
 
-// PictureMs is about the time between two pictures on a usual screen.
+// PictureMs is roughly the time between two animation frames at 60 Hz.
 const PictureMs = 16
 
-// Animate lets some real time pass.
+// Animate simulates an animation frame that comes elapsedMs after the previous one.
 func Animate(t require.TestingT, m *app.Model, elapsedMs float64) {
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: elapsedMs}))
 }
 
-// Settle lets time pass until the motion of a step has ended.
+// Settle runs animation frames until nothing on the page is moving.
 func Settle(t require.TestingT, m *app.Model) {
 	for i := 0; m.Moving(); i++ {
 		require.Less(t, i, StepsMax, "the page keeps moving")
@@ -149,7 +149,7 @@ func LastLine(m *app.Model) string {
 	return lines[len(lines)-1]
 }
 
-// MarkedChoice returns the choice that would happen by itself.
+// MarkedChoice returns the choice of next event that the scheduler would make if the user didn't intervene.
 func MarkedChoice(m *app.Model) (session.Choice, bool) {
 	i := slices.IndexFunc(m.Session.Choices(), func(c session.Choice) bool { return c.Auto })
 	if i < 0 {
@@ -158,7 +158,7 @@ func MarkedChoice(m *app.Model) (session.Choice, bool) {
 	return m.Session.Choices()[i], true
 }
 
-// SettingsOf returns the settings that the page saved last.
+// SettingsOf empties the queue of browser requests, and returns the last settings that they would save, or "".
 func SettingsOf(m *app.Model) string {
 	last := ""
 	for _, e := range m.Window.TakeRequests() {

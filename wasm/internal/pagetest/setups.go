@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/app/navigation"
 )
 
-// StartedWith returns a page that saves runs, with saved settings.
+// StartedWith returns a page that has started with the given saved settings and URL fragment. It autosaves its runs.
 func StartedWith(t *testing.T, settings, fragment string) *app.Model {
 	t.Helper()
 	m, err := app.New(core.Defaults(), 3)
@@ -27,7 +27,7 @@ func StartedWith(t *testing.T, settings, fragment string) *app.Model {
 	return m
 }
 
-// Scripted returns a page at the end of a script, which lacks its first line.
+// Scripted returns a page at the end of a script. text must omit the script's version line.
 func Scripted(t testing.TB, text string) *app.Model {
 	m := Page(t, 3)
 	require.NoError(t, m.Session.Load("glassraft 1\n"+text))
@@ -39,7 +39,7 @@ func Leading(t testing.TB) *app.Model {
 	return Scripted(t, Three+"campaign 1\nstabilize log-level=none\npropose 1 set x 1\nstabilize log-level=none\n")
 }
 
-// Started returns a page that has started in a browser.
+// Started returns a page that has received app.Start, as it would in a browser.
 func Started(t *testing.T) *app.Model {
 	t.Helper()
 	m := Page(t, 3)
@@ -100,7 +100,7 @@ func RandomRun(t *rapid.T) *app.Model {
 	for range rapid.IntRange(2, 6).Draw(t, "lines") {
 		_ = m.Do(rapid.SampledFrom(lines).Draw(t, "line")) // some commands are not possible
 	}
-	if m.Do("crash 1") != nil { // the last event must be a milestone
+	if m.Do("crash 1") != nil { // The last event must be a milestone (see core/history).
 		require.NoError(t, m.Do("restart 1"))
 	}
 	return m

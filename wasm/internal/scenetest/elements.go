@@ -110,7 +110,7 @@ func Words(m *app.Model, prefix string) string {
 	return strings.Join(texts, " | ")
 }
 
-// WordsIn returns the visible words of a group on the stage.
+// WordsIn joins the texts of the SVG text elements in the group with the given key.
 func WordsIn(s vdom.Scene, key string) string {
 	var words []string
 	for _, g := range s {

@@ -9,7 +9,7 @@ import (
 	"glassraft/web"
 )
 
-// Lists are the names that patch.js allows and refuses, read from its source.
+// Lists holds the tags that patch.js allows and its rules for attribute names, as parsed from its source.
 type Lists struct {
 	Tags              map[string]bool
 	attributesRefused map[string]bool

@@ -29,7 +29,7 @@ func TwoLeaders(t *testing.T) *app.Model {
 	return m
 }
 
-// VisitChallengeScreens calls look for each screen of a challenge.
+// VisitChallengeScreens plays through the TwoLeaders challenge to reach its screens, and calls visit after each action.
 func VisitChallengeScreens(t *testing.T, visit func(*app.Model)) {
 	m := TwoLeaders(t)
 	m.Appearance.ReducedMotion = false
@@ -79,7 +79,7 @@ func Until(t require.TestingT, m *app.Model, holds func(*view.Frame) bool) {
 	require.Fail(t, "the condition did not become true", "within %d events", pagetest.StepsMax)
 }
 
-// LessonAt returns a page at a step of a lesson, with a stage of the given size.
+// LessonAt returns a page that has opened the URL fragment "lesson."+link, with a stage of the given size.
 func LessonAt(t *testing.T, link string, size stage.Size) *app.Model {
 	t.Helper()
 	m := pagetest.Page(t, 3)
