@@ -71,8 +71,8 @@ func RequestText(request string, isRead bool) string {
 	return request
 }
 
-// FirstSentence translates a text and splits off its first sentence, for display in bold. If that sentence is too long
-// or is the only one, it returns "" and the whole text.
+// FirstSentence translates a text and splits off its first sentence, for display in bold. The sentence must end in ". "
+// or "。". If there is no such sentence, or it is too long, FirstSentence returns "" and the whole text.
 func FirstSentence(text string) (first, rest string) {
 	text = say.Shown(text)
 	for _, end := range []string{"。", ". "} {

@@ -108,7 +108,8 @@ func FieldError(field string, template say.Text, values ...any) error {
 	return core.ArgumentError{Argument: field, Err: say.Error(template, values...)}
 }
 
-// errorClasses are package core's sentinel errors. A form omits their text, and shows only the details that follow it.
+// errorClasses are those of package core's sentinel errors whose text a form omits. It shows only the details that
+// follow that text.
 var errorClasses = []error{core.ErrMalformed, core.ErrOutOfRange, core.ErrConfig, core.ErrLimit, core.ErrNothingNew, core.ErrNothingPending}
 
 // Reason returns the text that a form shows for an error. It strips the rejected command and the errorClasses prefix.

@@ -20,7 +20,8 @@ func NoRollback(err error) error {
 	return noRollbackError{err}
 }
 
-// Split returns err as report, without its mark, if NoRollback has marked it. Otherwise it returns err as rollback.
+// Split returns err in one of its two results, and nil in the other. If NoRollback has marked err, report holds it
+// without the mark. Otherwise rollback holds it.
 func Split(err error) (rollback, report error) {
 	if marked, is := errors.AsType[noRollbackError](err); is {
 		return nil, marked.error

@@ -18,7 +18,8 @@ import (
 	"glassraft/wasm/picture/panels"
 )
 
-// Page holds the basic components. Its session has a cluster of three nodes, and animation is turned off.
+// Page holds the model's basic components. Its session has a cluster of three nodes, its browser window counts as
+// started, and animation is turned off.
 type Page struct {
 	Window     *browser.Window
 	Notices    *notice.Model
