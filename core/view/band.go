@@ -42,13 +42,13 @@ func (b *Band) IsMajority() bool {
 // conflicts with the newest one or, for an election, the last committed write of an earlier term. A hand-over has no rival. If ofElection is set, the
 // newest election counts as the newest band, even if entries were stored after it. c is the cluster that the tracker has observed.
 func (t *BandTracker) Bands(c *core.Cluster, ofElection bool) []Band {
-	if band, ok := handOver(c); ok {
+	if band, ok := transferBand(c); ok {
 		return []Band{band}
 	}
-	election, entry := newestCount(t.elections, nil), newestCount(t.entries, nil)
-	var first, rival *count
+	election, entry := newestBand(t.elections, nil), newestBand(t.entries, nil)
+	var first, rival *bandState
 	switch {
-	case election != nil && (ofElection || entry == nil || election.rank > entry.rank):
+	case election != nil && (ofElection || entry == nil || election.order > entry.order):
 		first, rival = election, t.rivalOfElection(election)
 	case entry != nil && !ofElection:
 		first, rival = entry, t.rivalOfEntry(c, entry)
@@ -61,7 +61,7 @@ func (t *BandTracker) Bands(c *core.Cluster, ofElection bool) []Band {
 	return []Band{first.band(c), rival.band(c)}
 }
 
-func handOver(c *core.Cluster) (Band, bool) {
+func transferBand(c *core.Cluster) (Band, bool) {
 	for _, n := range c.Nodes() {
 		if to, ok := n.Transferee(); ok && to != n.ID() && int(to) <= len(c.Nodes()) {
 			return Band{Kind: BandHandOver, Term: n.State().Term, Members: nodeset.Of(n.ID(), to).IDs(), Candidate: to}, true
@@ -70,11 +70,11 @@ func handOver(c *core.Cluster) (Band, bool) {
 	return Band{}, false
 }
 
-// newestCount returns the count of the highest rank that is a band and matches the predicate, which may be nil.
-func newestCount(list []count, matches func(*count) bool) (newest *count) {
+// newestBand returns the count of the highest rank that is a band and matches the predicate, which may be nil.
+func newestBand(list []bandState, matches func(*bandState) bool) (newest *bandState) {
 	for i := range list {
 		k := &list[i]
-		isNewer := k.rank > 0 && (newest == nil || k.rank > newest.rank)
+		isNewer := k.order > 0 && (newest == nil || k.order > newest.order)
 		if isNewer && (matches == nil || matches(k)) {
 			newest = k
 		}
@@ -82,28 +82,28 @@ func newestCount(list []count, matches func(*count) bool) (newest *count) {
 	return newest
 }
 
-func (t *BandTracker) rivalOfElection(election *count) *count {
-	if other := newestCount(t.elections, func(k *count) bool { return k != election && k.term == election.term }); other != nil {
+func (t *BandTracker) rivalOfElection(election *bandState) *bandState {
+	if other := newestBand(t.elections, func(k *bandState) bool { return k != election && k.term == election.term }); other != nil {
 		return other
 	}
-	return newestCount(t.entries, func(k *count) bool { return k.committed && k.isWrite() && k.term < election.term })
+	return newestBand(t.entries, func(k *bandState) bool { return k.committed && k.isWrite() && k.term < election.term })
 }
 
 // rivalOfEntry returns another leader's entry: one that is still on a disk, but on none together with the given entry. An entry
 // that has lost its index to a committed one no longer counts if only crashed nodes have it.
-func (t *BandTracker) rivalOfEntry(c *core.Cluster, entry *count) *count {
+func (t *BandTracker) rivalOfEntry(c *core.Cluster, entry *bandState) *bandState {
 	holders := entry.holders(c)
-	return newestCount(t.entries, func(k *count) bool {
+	return newestBand(t.entries, func(k *bandState) bool {
 		others := k.holders(c)
 		if k == entry || others == 0 || others&holders != 0 {
 			return false
 		}
-		isOpen := k.committed || k.index() > t.commit
-		return isOpen || slices.ContainsFunc(c.Nodes(), func(n *core.Node) bool { return n.Up() && others.Has(n.ID()) })
+		mayBeCommitted := k.committed || k.index() > t.commit
+		return mayBeCommitted || slices.ContainsFunc(c.Nodes(), func(n *core.Node) bool { return n.Up() && others.Has(n.ID()) })
 	})
 }
 
-func (k *count) band(c *core.Cluster) Band {
+func (k *bandState) band(c *core.Cluster) Band {
 	b := Band{Kind: BandVoted, Term: k.term, Members: k.members.IDs(), Candidate: k.candidate, Committed: k.committed}
 	voters := k.voters
 	if k.entry != nil {

@@ -11,50 +11,50 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// count holds the nodes that have voted for a candidate, or stored an entry.
-type count struct {
+// bandState holds the nodes that have voted for a candidate, or stored an entry.
+type bandState struct {
 	term      core.Term
 	candidate core.NodeID   // 0 for an entry
 	entry     *raftpb.Entry // nil for an election
 	members   nodeset.Set
 	voters    membership.Voters
 	committed bool
-	// rank orders the counts by when they got their second member or, if that was later, their majority. It is 0 until then.
-	rank int
+	// order orders the counts by when they got their second member or, if that was later, their majority. It is 0 until then.
+	order int
 }
 
-func (k *count) index() core.Index { return core.Index(k.entry.GetIndex()) }
+func (k *bandState) index() core.Index { return core.Index(k.entry.GetIndex()) }
 
 // isWrite reports whether the entry holds a client's request.
-func (k *count) isWrite() bool {
+func (k *bandState) isWrite() bool {
 	return k.entry.GetType() == raftpb.EntryNormal && len(k.entry.GetData()) > 0
 }
 
-// isAbout reports whether this is the count of an entry. It also compares the data, because without Raft's rules two leaders can
+// isForEntry reports whether this is the count of an entry. It also compares the data, because without Raft's rules two leaders can
 // have the same term.
-func (k *count) isAbout(e *raftpb.Entry) bool {
+func (k *bandState) isForEntry(e *raftpb.Entry) bool {
 	return entryID(k.entry) == entryID(e) && bytes.Equal(k.entry.GetData(), e.GetData())
 }
 
 // isStoredBy reports whether the entry is on a node's disk now. Snapshots stand for the committed entries that they have replaced.
-func (k *count) isStoredBy(n *core.Node) bool {
+func (k *bandState) isStoredBy(n *core.Node) bool {
 	disk, index := n.Disk(), k.index()
 	if purged, _ := disk.LogState(); index <= purged.Index {
 		return k.committed
 	}
-	return isOnDisk(disk, entryID(k.entry)) && k.isAbout(readEntries(disk, index, index+1)[0])
+	return isOnDisk(disk, entryID(k.entry)) && k.isForEntry(readEntries(disk, index, index+1)[0])
 }
 
 // isInLogOf reports whether a node has the entry, if only in memory.
-func (k *count) isInLogOf(n *core.Node) bool {
+func (k *bandState) isInLogOf(n *core.Node) bool {
 	if unsaved := n.Unsaved(); len(unsaved) > 0 && unsaved[0].GetIndex() <= k.entry.GetIndex() {
-		return slices.ContainsFunc(unsaved, k.isAbout)
+		return slices.ContainsFunc(unsaved, k.isForEntry)
 	}
 	return k.isStoredBy(n)
 }
 
 // holders returns the nodes that have the entry on disk now.
-func (k *count) holders(c *core.Cluster) (nodes nodeset.Set) {
+func (k *bandState) holders(c *core.Cluster) (nodes nodeset.Set) {
 	for _, n := range c.Nodes() {
 		if k.isStoredBy(n) {
 			nodes = nodes.With(n.ID())
@@ -64,7 +64,7 @@ func (k *count) holders(c *core.Cluster) (nodes nodeset.Set) {
 }
 
 // leader returns the leader of the highest term that could commit the entry, or nil.
-func (k *count) leader(c *core.Cluster) (leader *core.Node) {
+func (k *bandState) leader(c *core.Cluster) (leader *core.Node) {
 	for _, n := range c.Nodes() {
 		isNewer := n.IsLeader() && (leader == nil || n.State().Term > leader.State().Term)
 		if isNewer && k.isInLogOf(n) {

@@ -13,17 +13,17 @@ import (
 
 // BandTracker folds the events of a run into its bands. The zero value is ready for a new run. A history.History has one.
 type BandTracker struct {
-	elections []count
-	entries   []count // those that are not committed, the last committed one, and the last committed write
+	elections []bandState
+	entries   []bandState // those that are not committed, the last committed one, and the last committed write
 
-	ranks     int        // the highest rank so far
-	commit    core.Index // the highest index that a leader has committed
-	forgotten core.Term  // elections up to this term are no longer counted
+	lastOrder     int        // the highest rank so far
+	commit        core.Index // the highest index that a leader has committed
+	forgottenTerm core.Term  // elections up to this term are no longer counted
 }
 
-// countsMax limits the elections and the entries that a tracker remembers, and so its time for each event. Every node can be a
+// trackedMax limits the elections and the entries that a tracker remembers, and so its time for each event. Every node can be a
 // candidate of the same term without reaching it.
-const countsMax = 64
+const trackedMax = 64
 
 // Clone returns an independent tracker that has seen the same events.
 func (t *BandTracker) Clone() *BandTracker {
@@ -74,17 +74,17 @@ func (t *BandTracker) onStateChanged(c *core.Cluster, fx core.StateChanged) {
 }
 
 func (t *BandTracker) addVote(c *core.Cluster, voter, candidate core.NodeID, term core.Term) {
-	if len(t.elections) >= countsMax {
+	if len(t.elections) >= trackedMax {
 		t.forgetOldestTerm()
 	}
-	i := slices.IndexFunc(t.elections, func(k count) bool { return k.term == term && k.candidate == candidate })
+	i := slices.IndexFunc(t.elections, func(k bandState) bool { return k.term == term && k.candidate == candidate })
 	if i < 0 {
 		n, err := c.Node(candidate)
-		if err != nil || term <= t.forgotten {
+		if err != nil || term <= t.forgottenTerm {
 			return
 		}
 		i = len(t.elections)
-		t.elections = append(t.elections, count{term: term, candidate: candidate, voters: membership.VotersOf(n.Membership())})
+		t.elections = append(t.elections, bandState{term: term, candidate: candidate, voters: membership.VotersOf(n.Membership())})
 	}
 	t.addMembers(&t.elections[i], nodeset.Of(voter))
 }
@@ -93,7 +93,7 @@ func (t *BandTracker) addVote(c *core.Cluster, voter, candidate core.NodeID, ter
 // push out.
 func (t *BandTracker) forgetOldestTerm() {
 	var spared, oldest core.Term
-	if newest := newestCount(t.elections, nil); newest != nil {
+	if newest := newestBand(t.elections, nil); newest != nil {
 		spared = newest.term
 	}
 	for _, k := range t.elections {
@@ -101,33 +101,33 @@ func (t *BandTracker) forgetOldestTerm() {
 			oldest = min(cmp.Or(oldest, k.term), k.term)
 		}
 	}
-	t.elections = slices.DeleteFunc(t.elections, func(k count) bool { return k.term == oldest })
-	t.forgotten = max(t.forgotten, oldest)
+	t.elections = slices.DeleteFunc(t.elections, func(k bandState) bool { return k.term == oldest })
+	t.forgottenTerm = max(t.forgottenTerm, oldest)
 }
 
 // addCopy counts an entry that a node has written.
 func (t *BandTracker) addCopy(c *core.Cluster, writer *core.Node, e *raftpb.Entry) {
-	if i := slices.IndexFunc(t.entries, func(k count) bool { return k.isAbout(e) }); i >= 0 {
+	if i := slices.IndexFunc(t.entries, func(k bandState) bool { return k.isForEntry(e) }); i >= 0 {
 		if k := &t.entries[i]; !k.committed {
 			t.addMembers(k, nodeset.Of(writer.ID()))
 		}
 		return
 	}
-	k := count{term: core.Term(e.GetTerm()), entry: e}
-	if k.index() <= t.commit && !hasLostItsIndex(c, &k) {
+	k := bandState{term: core.Term(e.GetTerm()), entry: e}
+	if k.index() <= t.commit && !isSuperseded(c, &k) {
 		return // The writer is catching up.
 	}
 	k.voters = membership.VotersOf(cmp.Or(k.leader(c), writer).Membership())
 	t.addMembers(&k, k.holders(c).With(writer.ID())) // The disks fill in an entry that was dropped for lack of room.
-	if len(t.entries) >= countsMax {
-		oldest := slices.IndexFunc(t.entries, func(k count) bool { return !k.committed })
+	if len(t.entries) >= trackedMax {
+		oldest := slices.IndexFunc(t.entries, func(k bandState) bool { return !k.committed })
 		t.entries = slices.Delete(t.entries, oldest, oldest+1)
 	}
 	t.entries = append(t.entries, k)
 }
 
-// hasLostItsIndex reports whether another entry is known to be committed at an entry's index.
-func hasLostItsIndex(c *core.Cluster, k *count) bool {
+// isSuperseded reports whether another entry is known to be committed at an entry's index.
+func isSuperseded(c *core.Cluster, k *bandState) bool {
 	for _, n := range c.Nodes() {
 		if purged, last := n.Disk().LogState(); purged.Index < k.index() && k.index() <= min(last.Index, n.Saved().Commit) {
 			return !k.isStoredBy(n)
@@ -136,13 +136,13 @@ func hasLostItsIndex(c *core.Cluster, k *count) bool {
 	return false
 }
 
-func (t *BandTracker) addMembers(k *count, nodes nodeset.Set) {
+func (t *BandTracker) addMembers(k *bandState, nodes nodeset.Set) {
 	before := k.members
 	k.members |= nodes
 	becomesMajority := k.voters.IsQuorum(k.members) && !k.voters.IsQuorum(before)
-	if k.members.Len() >= 2 && (k.rank == 0 || becomesMajority) {
-		t.ranks++
-		k.rank = t.ranks
+	if k.members.Len() >= 2 && (k.order == 0 || becomesMajority) {
+		t.lastOrder++
+		k.order = t.lastOrder
 	}
 }
 
@@ -162,7 +162,7 @@ func (t *BandTracker) commitUpTo(c *core.Cluster, leader *core.Node, index core.
 			lastWrite = k.entry
 		}
 	}
-	t.entries = slices.DeleteFunc(t.entries, func(k count) bool {
+	t.entries = slices.DeleteFunc(t.entries, func(k bandState) bool {
 		if k.committed {
 			return k.entry != last && k.entry != lastWrite
 		}

@@ -55,7 +55,7 @@ func BriefOf(m *raftpb.Message) say.Text {
 	case raftpb.MsgProp:
 		if entries := m.GetEntries(); len(entries) == 1 {
 			e := EntryOf(entries[0])
-			return firstThatFits(say.Fill("propose {request}", e.asValue(e.Words())), "proposal") // Translators: A message in flight, in at most 12 letters.
+			return firstThatFits(say.Fill("propose {request}", e.templateValue(e.Words())), "proposal") // Translators: A message in flight, in at most 12 letters.
 		}
 		return "proposals" // Translators: A message in flight, in at most 12 letters.
 	case raftpb.MsgReadIndexResp:
@@ -70,7 +70,7 @@ func BriefOf(m *raftpb.Message) say.Text {
 
 // ShortBrief returns a shorter form of Brief, for where there is little room. For most messages, that is Brief itself.
 func (m Message) ShortBrief() say.Text {
-	if !m.hasIndex {
+	if !m.acknowledges {
 		return m.Brief
 	}
 	// Translators: A message in flight, in at most 12 letters.

@@ -52,8 +52,8 @@ func captureLog(n *core.Node, previous *Log, inPlace bool) Log {
 	return log
 }
 
-// captureLogAfter captures the log of a node whose raft has accepted a snapshot that is not on disk yet.
-func captureLogAfter(snapshot *raftpb.Snapshot, n *core.Node) *Log {
+// captureRaftLog captures the log of a node whose raft has accepted a snapshot that is not on disk yet.
+func captureRaftLog(snapshot *raftpb.Snapshot, n *core.Node) *Log {
 	meta := snapshot.GetMetadata()
 	id := core.LogID{Term: core.Term(meta.GetTerm()), Index: core.Index(meta.GetIndex())}
 	log := &Log{Snapshot: Snapshot{id, len(snapshot.GetData())}, Compacted: id, Entries: []Entry{}}

@@ -45,8 +45,8 @@ func (v *Node) refresh(n *core.Node, parts hooks.Parts) {
 		v.captureWork(n, v.Pending)
 	}
 	if parts&hooks.PartValues != 0 {
-		previous := Node{Values: v.Values, Sessions: v.Sessions, version: v.version}
-		v.Values, v.Sessions, v.version = nil, nil, nil
+		previous := Node{Values: v.Values, Sessions: v.Sessions, kvVersion: v.kvVersion}
+		v.Values, v.Sessions, v.kvVersion = nil, nil, nil
 		v.captureValues(n, &previous)
 	}
 }

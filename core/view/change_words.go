@@ -73,16 +73,16 @@ func (m Message) Description() string { return cmp.Or(m.description, m.Label) }
 // Description returns Label, with a membership change in words: write “add S6”.
 func (op Operation) Description() string { return cmp.Or(op.description, op.Label) }
 
-// asValue returns the entry's label or words as a value for a template. Those of a request are the user's own.
-func (e Entry) asValue(text string) any {
+// templateValue returns the entry's label or words as a value for a template. Those of a request are the user's own.
+func (e Entry) templateValue(text string) any {
 	if e.Kind == KindConfiguration || e.Kind == KindNoOp {
 		return text
 	}
 	return say.Verbatim(text)
 }
 
-// isOneChange reports whether there is a single entry, which changes the membership.
-func isOneChange(entries []*raftpb.Entry) bool {
+// isSingleConfChange reports whether there is a single entry, which changes the membership.
+func isSingleConfChange(entries []*raftpb.Entry) bool {
 	return len(entries) == 1 && entries[0].GetType() != raftpb.EntryNormal
 }
 

@@ -12,9 +12,9 @@ import (
 // checklist holds checks, each with the verdict that it would have on its own.
 type checklist []Check
 
-// settle marks the first check that doesn't pass as the one that decides, or else the last one whose rule is on. The checks after
+// evaluate marks the first check that doesn't pass as the one that decides, or else the last one whose rule is on. The checks after
 // it become NotReached. It returns the outcome. The two tallies of a joint configuration count together.
-func (list checklist) settle() Verdict {
+func (list checklist) evaluate() Verdict {
 	decider := -1
 	for i, c := range list {
 		if c.RuleOff || c.Verdict == NotReached {
@@ -45,7 +45,7 @@ func (list checklist) markDecider(matches func(Check) bool) {
 	}
 }
 
-func (list checklist) markKind(kind CheckKind) {
+func (list checklist) markDeciderKind(kind CheckKind) {
 	list.markDecider(func(c Check) bool { return c.Kind == kind })
 }
 
@@ -54,11 +54,11 @@ func (list checklist) markIgnoredRule() {
 	list.markDecider(func(c Check) bool { return c.RuleOff && (c.Verdict == Failed || c.Verdict == NotYet) })
 }
 
-// settleCount is settle for a decision that counts voters. news has the voters whose answers came with the event.
+// evaluateTallies is settle for a decision that counts voters. news has the voters whose answers came with the event.
 // If all checks pass, the count decides, and of two lists the one that had the least to spare without the news.
 // If both lists are short, it is one that the news concerns.
-func (list checklist) settleCount(news nodeset.Set) Verdict {
-	outcome := list.settle()
+func (list checklist) evaluateTallies(newVoters nodeset.Set) Verdict {
+	outcome := list.evaluate()
 	counts := slices.DeleteFunc(slices.Clone(list), func(c Check) bool {
 		return c.Tally == nil || c.RuleOff || c.Verdict != outcome
 	})
@@ -67,9 +67,9 @@ func (list checklist) settleCount(news nodeset.Set) Verdict {
 	}
 	rank := func(t *Tally) int {
 		if outcome == Passed {
-			return (nodeset.Of(t.Counted...) &^ news).Len() - t.Needed
+			return (nodeset.Of(t.Counted...) &^ newVoters).Len() - t.Needed
 		}
-		return -(nodeset.Of(t.Voters...) & news).Len()
+		return -(nodeset.Of(t.Voters...) & newVoters).Len()
 	}
 	decider := slices.MinFunc(counts, func(a, b Check) int { return cmp.Compare(rank(a.Tally), rank(b.Tally)) })
 	list.markDecider(func(c Check) bool { return c.Tally == decider.Tally })

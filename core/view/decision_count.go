@@ -57,7 +57,7 @@ func decideElection(n nodeStep, m *Message) (*Decision, Verdict) {
 	if now.hasRole(core.Follower) {
 		d.Outcome = Failed
 	}
-	return d, checklist(d.Checks).settleCount((granted | refused) &^ answered)
+	return d, checklist(d.Checks).evaluateTallies((granted | refused) &^ answered)
 }
 
 // countVotes returns the count of a candidate or a pre-candidate, without an outcome.
@@ -106,12 +106,12 @@ func decideCommit(n nodeStep, _ *Message) (*Decision, Verdict) {
 			index = max(index, p.Match)
 		}
 	}
-	held := now.majorityIndex()
-	if held > now.Log.Last().Index { // Only a lost disk or a missing rule puts a majority ahead of its leader.
+	quorumIndex := now.majorityIndex()
+	if quorumIndex > now.Log.Last().Index { // Only a lost disk or a missing rule puts a majority ahead of its leader.
 		return nil, NotReached
 	}
-	if held > max(was.majorityIndex(), was.Commit) {
-		index = held
+	if quorumIndex > max(was.majorityIndex(), was.Commit) {
+		index = quorumIndex
 	}
 	entry, has := now.Log.At(index)
 	if index <= was.Commit || !has {
@@ -120,7 +120,7 @@ func decideCommit(n nodeStep, _ *Message) (*Decision, Verdict) {
 
 	holders := nodeset.Of(now.votersWithIndex(index)...)
 	checks := commitChecks(now, entry.ID, holders)
-	expected := checks.settleCount(holders &^ nodeset.Of(was.votersWithIndex(index)...))
+	expected := checks.evaluateTallies(holders &^ nodeset.Of(was.votersWithIndex(index)...))
 	d := &Decision{Kind: DecideCommit, Checks: checks, Index: index, Outcome: Passed}
 	if now.Commit < index { // The library only shows that it doesn't commit, not for how long.
 		d.Outcome = NotYet
@@ -153,15 +153,15 @@ func decideRead(n nodeStep, m *Message) (*Decision, Verdict) {
 	}
 	var read pendingRead
 	var isConfirmed bool
-	var news nodeset.Set
+	var newVoters nodeset.Set
 	switch {
 	case n.isAskedToRead(), m != nil && m.is(raftpb.MsgReadIndex):
 		read = pendingRead{index: was.Commit, forwarded: m != nil, confirmedBy: nodeset.Of(n.id)}
 		isConfirmed = now.unconfirmedReads == was.unconfirmedReads && now.heldReads == was.heldReads
 	case m != nil && m.is(raftpb.MsgHeartbeatResp) && m.LastRead > was.confirmedReads && was.unconfirmedReads > 0:
 		read, isConfirmed = was.oldestRead, now.confirmedReads > was.confirmedReads
-		news = nodeset.Of(m.From) &^ read.confirmedBy
-		read.confirmedBy |= news
+		newVoters = nodeset.Of(m.From) &^ read.confirmedBy
+		read.confirmedBy |= newVoters
 	default:
 		return nil, NotReached
 	}
@@ -169,7 +169,7 @@ func decideRead(n nodeStep, m *Message) (*Decision, Verdict) {
 	checks := readChecks(was, read)
 	isServed := isConfirmed && (read.forwarded || now.Applied >= read.index)
 	d := &Decision{Kind: DecideRead, Checks: checks, Index: read.index, Outcome: passedIf(isServed, NotYet)}
-	expected := checks.settleCount(news)
+	expected := checks.evaluateTallies(newVoters)
 	if expected == Passed {
 		checks.markDecider(func(c Check) bool { return c.Kind == CheckReadLease || c.Kind == CheckSingleVoter })
 	}
@@ -184,7 +184,7 @@ func (n nodeStep) isAskedToRead() bool {
 
 // readChecks returns the checks of raft.stepLeader for a read, and then the driver's.
 func readChecks(n *Node, read pendingRead) checklist {
-	checks := leaderChecks(n, read.confirmedBy)
+	checks := leadershipChecks(n, read.confirmedBy)
 	termCommit := checks.find(CheckTermCommit)
 	if termCommit.Verdict == NotYet && !termCommit.RuleOff { // The read gets its index only once it is released.
 		return checks
@@ -200,8 +200,8 @@ func readChecks(n *Node, read pendingRead) checklist {
 	})
 }
 
-// leaderChecks returns the checks by which a leader makes sure that its commit index is the cluster's.
-func leaderChecks(n *Node, confirmedBy nodeset.Set) checklist {
+// leadershipChecks returns the checks by which a leader makes sure that its commit index is the cluster's.
+func leadershipChecks(n *Node, confirmedBy nodeset.Set) checklist {
 	isAlone := len(n.Membership.Voters) == 1 && len(n.Membership.Outgoing) == 0
 	if isAlone {
 		return checklist{{Kind: CheckSingleVoter, Verdict: Passed, Holder: n.Membership.Voters[0]}}
@@ -241,7 +241,7 @@ func decideSendSnapshot(n nodeStep, m *Message) (*Decision, Verdict) {
 		{Kind: CheckBehind, Verdict: Passed, Left: core.LogID{Index: next - 1}, Right: last},
 		{Kind: CheckKept, Verdict: passedIf(next >= first, Failed), Left: core.LogID{Index: next}, Right: core.LogID{Index: first}},
 	}
-	needsSnapshot := checks.settle() == Failed
+	needsSnapshot := checks.evaluate() == Failed
 	d := &Decision{Kind: DecideSendSnapshot, Peer: m.From, Checks: checks, Index: now.Pending, Outcome: Passed}
 	return d, passedIf(needsSnapshot, Failed)
 }
@@ -275,5 +275,5 @@ func decideQuorum(n nodeStep, _ *Message) (*Decision, Verdict) {
 	}
 	d := &Decision{Kind: DecideQuorum, Checks: checks, Routine: !t.quorumLost}
 	d.Outcome = passedIf(!t.quorumLost, Failed)
-	return d, checks.settleCount(0)
+	return d, checks.evaluateTallies(0)
 }

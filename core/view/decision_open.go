@@ -25,7 +25,7 @@ func (n *Node) OpenCount(kind DecisionKind, index core.Index) *Decision {
 	if d == nil {
 		return nil
 	}
-	d.Node, d.Role, d.Outcome = n.ID, n.role(), checklist(d.Checks).settleCount(0)
+	d.Node, d.Role, d.Outcome = n.ID, n.role(), checklist(d.Checks).evaluateTallies(0)
 	if d.Outcome == Passed { // The library has not acted on it, so the checks don't explain what it does.
 		return nil
 	}

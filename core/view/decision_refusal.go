@@ -23,7 +23,7 @@ func decideProposal(n nodeStep, m *Message) (*Decision, Verdict) {
 	switch {
 	case logged.Contains(n.effects, logged.ChangeRefused):
 		d.Kind, d.Outcome, checks = DecideChange, Failed, append(checks, changeChecks(n)...)
-	case n.ignores(core.RuleOneChange):
+	case n.ignoresRule(core.RuleOneChange):
 		d.Kind, d.Outcome, checks = DecideChange, Passed, append(checks, changeChecks(n)...)
 	case n.effects.First(core.KindRequestDropped) == nil:
 		return nil, NotReached
@@ -35,7 +35,7 @@ func decideProposal(n nodeStep, m *Message) (*Decision, Verdict) {
 		d.Outcome = Failed
 	}
 	d.Checks = checks
-	return d, checks.settle()
+	return d, checks.evaluate()
 }
 
 // proposalChecks returns the first checks, which a node makes of any request.
@@ -86,12 +86,12 @@ func decideTakeOver(n nodeStep, m *Message) (*Decision, Verdict) {
 		{Kind: CheckVoter, Verdict: passedIf(was.isVoter(n.id), Failed)},
 	}
 	change, hasChange := was.Log.firstConfChangeAfter(was.raftApplied)
-	if was.snapshotEnd.Index > 0 {
+	if was.raftLogEnd.Index > 0 {
 		checks = append(checks, Check{Kind: CheckNoSnapshot, Verdict: Failed})
 	} else if hasChange && change.ID.Index <= was.Commit {
 		checks = append(checks, changeAppliedCheck(was, change.ID.Index))
 	}
 	d := newDecisionAbout(m, DecideTakeOver)
 	d.Checks, d.Outcome = checks, Failed
-	return d, checks.settle()
+	return d, checks.evaluate()
 }

@@ -31,7 +31,7 @@ func decideRequest(n nodeStep, m *Message) (*Decision, Verdict) {
 	}
 	checks := checklist{termCheck(n.was, m)}
 	d.Checks, d.Outcome = checks, passedIf(n.now.Term <= m.Term, Failed)
-	expected := checks.settle()
+	expected := checks.evaluate()
 	if m.is(raftpb.MsgHeartbeat) {
 		d.Kind, d.Routine = DecideHeartbeat, m.Term <= n.was.Term
 		d.addFollowerCommit(n, m.Commit-m.commitExcess)
@@ -54,7 +54,7 @@ func decideNewTerm(n nodeStep, m *Message) (*Decision, Verdict) {
 	}
 	d, checks := newDecisionAbout(m, DecideNewTerm), checklist{termCheck(n.was, m)}
 	d.Checks, d.Outcome = checks, passedIf(n.now.Term == m.Term, Failed)
-	return d, checks.settle()
+	return d, checks.evaluate()
 }
 
 func termCheck(n *Node, m *Message) Check {
@@ -68,7 +68,7 @@ func termCheck(n *Node, m *Message) Check {
 
 func decideVote(n nodeStep, d *Decision) (*Decision, Verdict) {
 	checks := voteChecks(n.was, d.Message)
-	expected := checks.settle()
+	expected := checks.evaluate()
 	d.Kind, d.Checks, d.Outcome = DecideVote, checks, passedIf(n.grantedVote(d.Message), Failed)
 	if d.Message.is(raftpb.MsgPreVote) {
 		d.Kind = DecidePreVote
@@ -80,9 +80,9 @@ func decideVote(n nodeStep, d *Decision) (*Decision, Verdict) {
 	wouldWinByTerm := lastTerm.RuleOff && lastTerm.Left.Term > lastTerm.Right.Term
 	switch {
 	case expected == Passed:
-		checks.markKind(CheckHandOver)
+		checks.markDeciderKind(CheckHandOver)
 	case wouldWinByTerm && checks.find(CheckLength).Decides:
-		checks.markKind(CheckLastTerm)
+		checks.markDeciderKind(CheckLastTerm)
 	}
 	return d, expected
 }
@@ -90,11 +90,11 @@ func decideVote(n nodeStep, d *Decision) (*Decision, Verdict) {
 // voteChecks returns the checks of a vote or a pre-vote.
 func voteChecks(was *Node, m *Message) checklist {
 	checks := checklist{termCheck(was, m)}
-	asksLease := m.Term > was.Term && was.checkQuorum && was.Leader != 0
+	checksLease := m.Term > was.Term && was.checkQuorum && was.Leader != 0
 	switch {
-	case asksLease && was.inLease && m.handOver:
+	case checksLease && was.inLease && m.forTransfer:
 		checks = append(checks, Check{Kind: CheckHandOver, Verdict: Passed, Holder: was.Leader})
-	case asksLease:
+	case checksLease:
 		checks = append(checks, Check{Kind: CheckLease, Verdict: passedIf(!was.inLease, Failed), Holder: was.Leader})
 	}
 
@@ -123,7 +123,7 @@ func decideAppend(n nodeStep, d *Decision) (*Decision, Verdict) {
 	if !known {
 		return nil, NotReached
 	}
-	expected := checks.settle()
+	expected := checks.evaluate()
 	isOld := m.Term < n.was.Term || m.Index < n.was.Commit
 	if checks.find(CheckConflict).Decides {
 		expected = Passed // A conflict costs the node's own entries, not those of the request.
@@ -135,9 +135,9 @@ func decideAppend(n nodeStep, d *Decision) (*Decision, Verdict) {
 	d.Routine = isOld || isEmpty && d.Outcome == Passed
 	switch {
 	case d.Deleted > 0:
-		checks.markKind(CheckConflict) // also if nothing conflicts, and the rule is off
+		checks.markDeciderKind(CheckConflict) // also if nothing conflicts, and the rule is off
 	case d.Appended > 0 && !checks.find(CheckPrevious).RuleOff:
-		checks.markKind(CheckPrevious)
+		checks.markDeciderKind(CheckPrevious)
 	}
 	d.addFollowerCommit(n, m.Index+core.Index(m.Entries))
 	return d, expected
@@ -162,7 +162,7 @@ func (d *Decision) addFollowerCommit(n nodeStep, matched core.Index) {
 	}
 	keepsLog := d.Appended == 0 && d.Deleted == 0
 	if keepsLog && m.Term == n.was.Term {
-		checklist(d.Checks).markKind(CheckLeaderCommit)
+		checklist(d.Checks).markDeciderKind(CheckLeaderCommit)
 	}
 }
 
@@ -182,7 +182,7 @@ func appendChecks(n *Node, m *Message) (checks checklist, known bool) {
 		previous.Verdict = passedIf(previous.Right == theirs, Failed)
 		previous.RuleOff = n.Lacks(core.RuleConsistencyCheck)
 		isCompacted := m.Index < n.Log.Compacted.Index
-		if n.snapshotEnd.Index > 0 || isCompacted {
+		if n.raftLogEnd.Index > 0 || isCompacted {
 			return checks, m.Term < n.Term
 		}
 	}
@@ -210,14 +210,14 @@ func decideInstall(n nodeStep, d *Decision) (*Decision, Verdict) {
 	own := core.LogID{Index: m.Index}
 	if m.Index <= was.lastEntry().Index {
 		own.Term = was.Log.termAt(m.Index)
-		if was.snapshotEnd.Index > 0 && m.Index > was.Commit { // The frame doesn't show the entries after an unsaved snapshot.
+		if was.raftLogEnd.Index > 0 && m.Index > was.Commit { // The frame doesn't show the entries after an unsaved snapshot.
 			return nil, NotReached
 		}
 	}
 	checks := checklist{
 		termCheck(was, m),
 		{Kind: CheckUncommitted, Verdict: passedIf(m.Index > was.Commit, Failed), Left: end, Right: core.LogID{Index: was.Commit}},
-		{Kind: CheckInSnapshot, Verdict: passedIf(m.hasReceiver, Failed)},
+		{Kind: CheckInSnapshot, Verdict: passedIf(m.toMember, Failed)},
 		{Kind: CheckSnapshotEnd, Verdict: passedIf(own != end, Failed), Left: end, Right: own},
 	}
 	d.Kind, d.Checks, d.Index = DecideInstallSnapshot, checks, m.Index
@@ -225,5 +225,5 @@ func decideInstall(n nodeStep, d *Decision) (*Decision, Verdict) {
 	if d.Outcome == Failed && n.now.Commit > was.Commit {
 		d.Committed = n.now.Commit
 	}
-	return d, checks.settle()
+	return d, checks.evaluate()
 }

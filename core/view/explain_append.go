@@ -63,7 +63,7 @@ func (a appendExplainer) explainWithRules() string {
 	case m.Entries > 0:
 		return say.Sentences(say.Fill("{request} brings nothing new: {receiver} already has these entries.", a.request, m.To), commit)
 	case commit != "":
-		return describeCommitNews(a.delivery, say.Fill("{node} hears from {leader}", m.To, m.From))
+		return describeLearnedCommit(a.delivery, say.Fill("{node} hears from {leader}", m.To, m.From))
 	case a.after.unsound && m.Index > 0: // The entries may differ although their terms are the same.
 		return say.Fill("{request} brings no entries. The two logs have the same term at index {index}.", a.request, m.Index)
 	}
@@ -78,9 +78,9 @@ func (a appendExplainer) addedText() string {
 // explainWithoutRule explains an append request that a rule would have handled otherwise; "" for any other.
 func (a appendExplainer) explainWithoutRule() string {
 	m, text := a.m, ""
-	cut, cuts := a.ignored(core.RuleConflictOnlyCut)
+	cut, cuts := a.ignoredRule(core.RuleConflictOnlyCut)
 	switch {
-	case a.ignores(core.RuleConsistencyCheck):
+	case a.ignoresRule(core.RuleConsistencyCheck):
 		accepts := say.Fill("{node} accepts it all the same.", m.To)
 		if len(a.added) > 0 {
 			accepts = say.Fill("{node} accepts it all the same, and appends {entries}.", m.To, a.addedText())
@@ -116,7 +116,7 @@ func entryRangeText(first, last Entry) string {
 		if words == "" {
 			return say.Fill("entry {index} (empty)", first.ID.Index)
 		}
-		return say.Fill("entry {index} ({content})", first.ID.Index, first.asValue(say.Edit(words, clipUserText)))
+		return say.Fill("entry {index} ({content})", first.ID.Index, first.templateValue(say.Edit(words, clipUserText)))
 	}
 	return say.Fill("entries {first} to {last}", first.ID.Index, last.ID.Index)
 }
@@ -137,11 +137,11 @@ func describeNewCommit(d delivery) string {
 	if d.now.Commit <= d.was.Commit {
 		return ""
 	}
-	return describeCommitNews(d, say.Fill("{node} also learns", d.m.To))
+	return describeLearnedCommit(d, say.Fill("{node} also learns", d.m.To))
 }
 
-// describeCommitNews completes a sentence that begins like "S2 learns" with the receiver's commit index.
-func describeCommitNews(d delivery, learns string) string {
+// describeLearnedCommit completes a sentence that begins like "S2 learns" with the receiver's commit index.
+func describeLearnedCommit(d delivery, learns string) string {
 	if e, ok := d.now.Log.At(d.now.Commit); ok && d.now.Async && !e.OnDisk {
 		// Translators: {learns} is a subject with its verb, such as "S2 also learns" or "S2 hears from S1".
 		return say.Fill("{learns} that everything up to index {index} is committed. It can be applied once it’s on disk.", learns, d.now.Commit)

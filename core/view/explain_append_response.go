@@ -40,13 +40,13 @@ func (r responseExplainer) explainAppendResponse() (say.Text, say.Text) {
 
 // explainAcknowledgement explains an acknowledgement that commits nothing.
 func (r responseExplainer) explainAcknowledgement() string {
-	m, isNews := r.m, r.knows.Match > r.knew.Match
+	m, raisesMatch := r.m, r.knows.Match > r.knew.Match
 	switch {
-	case isNews && !r.after.hasEntryOnDisk(m.From, m.To, r.knows.Match):
+	case raisesMatch && !r.after.hasEntryOnDisk(m.From, m.To, r.knows.Match):
 		return say.Fill("{sender}’s acknowledgement of index {index} arrives, but {sender} doesn’t have that entry on disk.", m.From, r.knows.Match)
-	case isNews && r.after.unsound: // Earlier entries may differ from the leader's.
+	case raisesMatch && r.after.unsound: // Earlier entries may differ from the leader's.
 		return say.Fill("{sender}’s acknowledgement of index {index} arrives.", m.From, r.knows.Match)
-	case isNews:
+	case raisesMatch:
 		return say.Fill("{sender}’s acknowledgement arrives: {sender} has everything up to index {index} on disk.", m.From, r.knows.Match)
 	case m.Index == 0:
 		return say.Fill("{sender}’s response arrives. It acknowledges no entry.", m.From)
@@ -108,7 +108,7 @@ func (r responseExplainer) explainCommit() string {
 	}
 	var template say.Text
 	switch {
-	case r.ignores(core.RuleOwnTermCommit):
+	case r.ignoresRule(core.RuleOwnTermCommit):
 		template = say.Text("A {majority} ({voters}) now has index {index} on disk. That entry is from an earlier term, but {leader} commits it all the same.")
 	case r.commitsEarlierTerms():
 		template = say.Text("A {majority} ({voters}) now has index {index} on disk. That entry is from {leader}’s own term, so it’s committed, and so is everything before it.")

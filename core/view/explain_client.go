@@ -66,7 +66,7 @@ func (c clientExplainer) explainAttempt() string {
 	if sent.Attempt > 1 {
 		text = say.Fill("Client {client} tries operation {operation} again (attempt {attempt})", sent.Client, sent.Op, sent.Attempt)
 	}
-	asked := c.at(sent.Node)
+	asked := c.forNode(sent.Node)
 	n := asked.now
 	template, describeHandling := say.Text("{attempt}: it asks {node} to “{request}”."), describeProposalHandling // Translators: {attempt} is like "Client c1 starts operation 2".
 	if sent.Read {
@@ -86,7 +86,7 @@ func (c clientExplainer) explainAttempt() string {
 		text = say.Sentences(text, describeHandling(asked))
 	}
 	isRetriedWrite := sent.Attempt > 1 && !sent.Read && c.now.Handle != ""
-	if isRetriedWrite && n.version != nil { // only the key-value machine has sessions
+	if isRetriedWrite && n.kvVersion != nil { // only the key-value machine has sessions
 		text = say.Sentences(text, say.Text("The request has the same sequence number as before, so it takes effect at most once."))
 	}
 	return text

@@ -28,7 +28,7 @@ type delivery struct {
 func explainDeliver(s *step) (say.Text, say.Text) {
 	m := s.message()
 	if m.Local {
-		return explainThreadResponse(s.at(m.To), m)
+		return explainThreadResponse(s.forNode(m.To), m)
 	}
 	for _, fx := range s.effects {
 		switch fx := fx.(type) {
@@ -43,7 +43,7 @@ func explainDeliver(s *step) (say.Text, say.Text) {
 			}
 		}
 	}
-	d := delivery{nodeStep: s.at(m.To), m: m}
+	d := delivery{nodeStep: s.forNode(m.To), m: m}
 	d.change, d.stateChanged = d.lastStateChange()
 	return d.explain()
 }
@@ -140,7 +140,7 @@ func (d delivery) explainStaleTerm() string {
 		return say.Fill("{message} is from term {old}, but {node} is already in term {term}. {node} will let {sender} know.", m.shortName(), m.Term, m.To, d.was.Term, m.From)
 	}
 	ignores := say.Fill("{message} is from term {old}, but {node} is already in term {term}, so {node} ignores it.", m.shortName(), m.Term, m.To, d.was.Term)
-	return say.Sentences(ignores, d.describeUnheardTerm())
+	return say.Sentences(ignores, d.describeUnannouncedTerm())
 }
 
 // describeNewTerm explains how a message from a later term turns its receiver into a follower;
@@ -194,7 +194,7 @@ func (d delivery) describeNewLeader() string {
 // (raft.Step); "" for other messages.
 func (d delivery) describeOverriddenLease() string {
 	follows := d.was.Leader != 0 && d.was.Leader != d.m.To
-	skipsCheck := d.m.handOver && d.was.checkQuorum && d.m.Term > d.was.Term
+	skipsCheck := d.m.forTransfer && d.was.checkQuorum && d.m.Term > d.was.Term
 	if !follows || !skipsCheck {
 		return ""
 	}

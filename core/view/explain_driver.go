@@ -49,14 +49,14 @@ func describeSnapshotTransfers(s *step) string {
 // returns "" if the driver provided the snapshot on disk.
 func describeFreshSnapshots(s *step) string {
 	for _, n := range s.before.Nodes {
-		if snapshotUnavailable(s.at(n.ID)) {
+		if snapshotUnavailable(s.forNode(n.ID)) {
 			return say.Fill("Raft needs a snapshot to send, but {node}’s driver can’t take one yet, so raft will ask again later.", n.ID)
 		}
 	}
 	var sentences []string
 	for _, fx := range s.effects.Of(core.KindSnapshotProvided) {
 		if fx := fx.(core.SnapshotProvided); fx.Fresh {
-			reason := freshSnapshotReason(s.at(fx.Node), fx)
+			reason := freshSnapshotReason(s.forNode(fx.Node), fx)
 			takes := say.Fill("{node}’s driver takes a fresh snapshot just to send it, because {reason}.", fx.Node, reason)
 			if !slices.Contains(sentences, takes) { // Several followers may need a snapshot at once.
 				sentences = append(sentences, takes)
@@ -93,16 +93,16 @@ func describeSnapshotReports(s *step) string {
 		return ""
 	}
 	text := ""
-	told := map[core.LinkID]bool{}
+	mentioned := map[core.LinkID]bool{}
 	for _, fx := range s.effects.Of(core.KindSnapshotReported) {
 		r := fx.(core.SnapshotReported)
 		link := core.LinkID{From: r.Node, To: r.Peer}
 		text = say.Sentences(text, snapshotReportText(r))
-		was, now := s.at(r.Node).peerProgress(r.Peer)
-		if !told[link] && was.is(tracker.StateSnapshot) && !now.is(tracker.StateSnapshot) {
+		was, now := s.forNode(r.Node).peerProgress(r.Peer)
+		if !mentioned[link] && was.is(tracker.StateSnapshot) && !now.is(tracker.StateSnapshot) {
 			text = say.Sentences(text, say.Fill("So {node} stops waiting for it.", r.Node))
 		}
-		told[link] = true
+		mentioned[link] = true
 	}
 	return text
 }
@@ -128,11 +128,11 @@ func describeCoveredChanges(s *step) string {
 // describeDriverBugs names the deliberate driver bugs that took effect in this event, each
 // once, so that readers don't blame the library for the consequences.
 func describeDriverBugs(s *step) string {
-	text, told := "", map[core.ContractBroken]bool{}
+	text, mentioned := "", map[core.ContractBroken]bool{}
 	for _, fx := range s.effects.Of(core.KindContractBroken) {
 		fx := fx.(core.ContractBroken)
-		if does := driverBugText(s.at(fx.Node), fx); does != "" && !told[fx] {
-			told[fx] = true
+		if does := driverBugText(s.forNode(fx.Node), fx); does != "" && !mentioned[fx] {
+			mentioned[fx] = true
 			text = say.Sentences(text, say.Fill("{node}’s driver has a deliberate bug: it {fault}.", fx.Node, does))
 		}
 	}

@@ -52,8 +52,8 @@ func describeStrandedRead(s nodeStep) string {
 	return say.Fill("A read still waits at {node}. Only the response to a heartbeat can confirm it, and no other member is left to send one.", s.id)
 }
 
-// describeSilentRefuser explains that a node refuses a shorter log, but won't campaign with its own; "" for any other answer.
-func (v voteExplainer) describeSilentRefuser() string {
+// describeRefusalByNonVoter explains that a node refuses a shorter log, but won't campaign with its own; "" for any other answer.
+func (v voteExplainer) describeRefusalByNonVoter() string {
 	hasBetterLog := v.checks.find(CheckLastTerm).Decides || v.checks.find(CheckLength).Decides
 	if !hasBetterLog || v.now.isVoter(v.id) {
 		return ""
@@ -69,8 +69,8 @@ func (v voteExplainer) describeUnknownCandidate() string {
 	return say.Fill("{sender} isn’t in the configuration of {receiver}, but the library doesn’t check that.", v.m.From, v.m.To)
 }
 
-// describeUnheardTerm explains why a node that ignores an earlier term won't tell the sender of its own by asking for a vote; "" if it may.
-func (d delivery) describeUnheardTerm() string {
+// describeUnannouncedTerm explains why a node that ignores an earlier term won't tell the sender of its own by asking for a vote; "" if it may.
+func (d delivery) describeUnannouncedTerm() string {
 	switch {
 	case !d.m.isLeaderMessage() && !d.m.is(raftpb.MsgVote), d.now.hasRole(core.Leader):
 		return ""

@@ -26,7 +26,7 @@ func describeReadHandling(s nodeStep) string {
 
 // describeLeaderRead says what must happen before a leader serves a read.
 func describeLeaderRead(n *Node) string {
-	checks := leaderChecks(n, 0)
+	checks := leadershipChecks(n, 0)
 	termCommit := checks.find(CheckTermCommit)
 	alone, committed := termCommit.Kind == 0, termCommit.Verdict == Passed
 	switch {

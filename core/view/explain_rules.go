@@ -18,8 +18,8 @@ func describeIgnoredRules(s *step) string {
 	}
 	text := ""
 	for _, r := range core.AllRules() {
-		if fx, ok := s.ignored(r); ok {
-			text = say.Sentences(text, say.Fill("The rule “{rule}” is off. With it, {node} {decision}.", r.Title(), fx.Node, decisionWithRule(s.at(fx.Node), fx)))
+		if fx, ok := s.ignoredRule(r); ok {
+			text = say.Sentences(text, say.Fill("The rule “{rule}” is off. With it, {node} {decision}.", r.Title(), fx.Node, decisionWithRule(s.forNode(fx.Node), fx)))
 		}
 	}
 	return text
@@ -56,7 +56,7 @@ func describeRestoredRules(s *step) string {
 	text := ""
 	for _, r := range s.after.restoredRules.List() {
 		for i := range s.before.Nodes {
-			if prevented := describePrevented(s.at(s.before.Nodes[i].ID), r); prevented != "" {
+			if prevented := describePrevented(s.forNode(s.before.Nodes[i].ID), r); prevented != "" {
 				text = say.Sentences(text, fullStop(prevented), say.Fill("That’s the rule “{rule}”.", r.Title()))
 			}
 		}

@@ -23,16 +23,16 @@ type step struct {
 // variant says which wording of an explanation to make; see Explanation.AsMove.
 type variant struct {
 	move, saved bool
-	matters     bool // true once a sentence has depended on the wording
+	consulted   bool // true once a sentence has depended on the wording
 }
 
 func (v *variant) isMove() bool {
-	v.matters = true
+	v.consulted = true
 	return v.move
 }
 
 func (v *variant) isSaved() bool {
-	v.matters = true
+	v.consulted = true
 	return v.saved
 }
 
@@ -43,8 +43,8 @@ type nodeStep struct {
 	was, now *Node // the node before and after the event; nil where it doesn't exist
 }
 
-// at returns the step as a node took it.
-func (s *step) at(id core.NodeID) nodeStep {
+// forNode returns the step as a node took it.
+func (s *step) forNode(id core.NodeID) nodeStep {
 	was, _ := s.before.Node(id)
 	now, _ := s.after.Node(id)
 	return nodeStep{step: s, id: id, was: was, now: now}
@@ -56,8 +56,8 @@ func (s *step) message() *Message {
 	return m
 }
 
-// ignored returns the effect that says that the rule would have changed a decision in this event; false if there is none.
-func (s *step) ignored(r core.Rule) (core.RuleIgnored, bool) {
+// ignoredRule returns the effect that says that the rule would have changed a decision in this event; false if there is none.
+func (s *step) ignoredRule(r core.Rule) (core.RuleIgnored, bool) {
 	for _, fx := range s.effects {
 		if fx, ok := fx.(core.RuleIgnored); ok && fx.Rule == r {
 			return fx, true
@@ -66,8 +66,8 @@ func (s *step) ignored(r core.Rule) (core.RuleIgnored, bool) {
 	return core.RuleIgnored{}, false
 }
 
-func (s *step) ignores(r core.Rule) bool {
-	_, ok := s.ignored(r)
+func (s *step) ignoresRule(r core.Rule) bool {
+	_, ok := s.ignoredRule(r)
 	return ok
 }
 

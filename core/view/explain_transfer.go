@@ -96,7 +96,7 @@ func explainTimeoutNow(d delivery) (string, string) {
 	source := say.Text("Raft dissertation §3.10")
 	if d.stateChanged && d.change.After.Role == core.Candidate {
 		text := say.Fill("{message} arrives. {receiver} becomes a candidate in term {term} and votes for itself.", d.m.shortName(), d.m.To, d.change.After.Term)
-		return say.Sentences(text, describeLateOrder(d)), source
+		return say.Sentences(text, describeLateTimeoutNow(d)), source
 	}
 	why := campaignObstacle(d.nodeStep)
 	switch {
@@ -108,8 +108,8 @@ func explainTimeoutNow(d delivery) (string, string) {
 	return say.Fill("{message} arrives, but {node} {obstacle}.", d.m.shortName(), d.m.To, why), source
 }
 
-// describeLateOrder says that the leader has given up the transfer for which it sent an order to campaign; "" if it hasn't.
-func describeLateOrder(d delivery) string {
+// describeLateTimeoutNow says that the leader has given up the transfer for which it sent an order to campaign; "" if it hasn't.
+func describeLateTimeoutNow(d delivery) string {
 	sender, _ := d.before.Node(d.m.From)
 	if !sender.hasRole(core.Leader) || sender.Term != d.m.Term || sender.Transferee == d.m.To {
 		return ""

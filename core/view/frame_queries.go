@@ -76,7 +76,7 @@ func (m Membership) IsQuorum(counts func(voter core.NodeID) bool) bool {
 func (n *Node) awaitsSnapshot() bool { return n.Up && n.Commit > n.Log.Last().Index }
 
 // lastEntry returns where raft's log ends, which Log doesn't show while a snapshot is on its way to the disk.
-func (n *Node) lastEntry() core.LogID { return cmp.Or(n.snapshotEnd, n.Log.Last()) }
+func (n *Node) lastEntry() core.LogID { return cmp.Or(n.raftLogEnd, n.Log.Last()) }
 
 // hasSameVoters reports whether two configurations have the same lists of voters.
 func (m Membership) hasSameVoters(other Membership) bool {
