@@ -8,18 +8,20 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// Band is a set of two or more nodes that did the same thing. It records what happened, so a node that has since lost its vote
-// or its entry is still a member.
+// Band is a set of two or more nodes that voted for the same candidate, stored the same entry, or take part in the same
+// leadership transfer. The name comes from the band that the web app draws around such nodes. A Band records what
+// happened, so a node that has since lost its vote or its entry is still a member.
 type Band struct {
 	Kind    BandKind
 	Term    core.Term     // the term of the election, the entry or the leader
 	Members []core.NodeID // sorted; they may include nodes that are not voters
 
-	Candidate core.NodeID // the node that got the votes, or that is to take over
+	Candidate core.NodeID // the node that got the votes, or the target of the leadership transfer
 	Entry     Entry       // the entry that was stored
-	Committed bool        // a leader has committed the entry; from then on, the band gains no members
+	Committed bool        // true once a leader has committed the entry; the band then gains no more members
 
-	// Tallies counts the members among the voters. A joint configuration has two tallies, and a hand-over has none.
+	// Tallies says how many of the voters are members of the band. A joint configuration has two tallies, and a
+	// leadership transfer has none.
 	Tallies []Tally
 }
 
@@ -27,9 +29,9 @@ type Band struct {
 type BandKind uint8
 
 const (
-	BandVoted    BandKind = iota // they sent a candidate their vote; its own vote counts once it is on disk
+	BandVoted    BandKind = iota // they voted for a candidate; the candidate's own vote counts once it is on disk
 	BandStored                   // they wrote an entry to their disks
-	BandHandOver                 // one is handing leadership to the other
+	BandHandOver                 // one is transferring leadership to the other
 )
 
 // IsMajority reports whether the members are a majority of each list of voters.
@@ -38,9 +40,17 @@ func (b *Band) IsMajority() bool {
 	return len(b.Tallies) > 0 && !slices.ContainsFunc(b.Tallies, fallsShort)
 }
 
-// Bands returns the newest band and its rival, if there is one. That is another candidate of the same term, an entry that
-// conflicts with the newest one or, for an election, the last committed write of an earlier term. A hand-over has no rival. If ofElection is set, the
-// newest election counts as the newest band, even if entries were stored after it. c is the cluster that the tracker has observed.
+// Bands returns up to two bands. c must be the cluster that the tracker has observed.
+//
+// During a leadership transfer, the only band is the leader with its successor. Otherwise, the first band is the newest
+// one, that is, the last to gain its second member or its majority. If ofElection is set, it is the newest election,
+// even if entries were stored after it.
+//
+// The second band, if any, is the first one's rival, to be shown beside it for comparison:
+//
+//   - The rival of an election is another candidate in the same term. If there is none, it is the last committed
+//     client write, provided that the write is from an earlier term.
+//   - The rival of an entry is a conflicting entry on other nodes' disks.
 func (t *BandTracker) Bands(c *core.Cluster, ofElection bool) []Band {
 	if band, ok := transferBand(c); ok {
 		return []Band{band}
@@ -70,7 +80,8 @@ func transferBand(c *core.Cluster) (Band, bool) {
 	return Band{}, false
 }
 
-// newestBand returns the count of the highest rank that is a band and matches the predicate, which may be nil.
+// newestBand returns the element with the highest order, or nil. It skips elements that have fewer than two members,
+// and those that the predicate rejects. matches may be nil.
 func newestBand(list []bandState, matches func(*bandState) bool) (newest *bandState) {
 	for i := range list {
 		k := &list[i]
@@ -89,8 +100,9 @@ func (t *BandTracker) rivalOfElection(election *bandState) *bandState {
 	return newestBand(t.entries, func(k *bandState) bool { return k.committed && k.isWrite() && k.term < election.term })
 }
 
-// rivalOfEntry returns another leader's entry: one that is still on a disk, but on none together with the given entry. An entry
-// that has lost its index to a committed one no longer counts if only crashed nodes have it.
+// rivalOfEntry returns the band of the newest entry that conflicts with the given one, or nil. An entry is taken to
+// conflict if some disk has it, but no disk has both. If another entry has been committed at its index, it only counts
+// while a running node still has it.
 func (t *BandTracker) rivalOfEntry(c *core.Cluster, entry *bandState) *bandState {
 	holders := entry.holders(c)
 	return newestBand(t.entries, func(k *bandState) bool {
@@ -103,6 +115,7 @@ func (t *BandTracker) rivalOfEntry(c *core.Cluster, entry *bandState) *bandState
 	})
 }
 
+// band converts k to a Band. An entry that is not committed yet is tallied against its leader's current configuration.
 func (k *bandState) band(c *core.Cluster) Band {
 	b := Band{Kind: BandVoted, Term: k.term, Members: k.members.IDs(), Candidate: k.candidate, Committed: k.committed}
 	voters := k.voters

@@ -11,7 +11,8 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// bandState holds the nodes that have voted for a candidate, or stored an entry.
+// bandState tracks the nodes that have voted for one candidate in one term, or stored one entry. It can be shown as a
+// Band once it has two members.
 type bandState struct {
 	term      core.Term
 	candidate core.NodeID   // 0 for an entry
@@ -19,7 +20,8 @@ type bandState struct {
 	members   nodeset.Set
 	voters    membership.Voters
 	committed bool
-	// order orders the counts by when they got their second member or, if that was later, their majority. It is 0 until then.
+	// order is higher for newer bands. It is 0 until the band gets its second member, and is raised again when the
+	// members become a majority.
 	order int
 }
 
@@ -30,13 +32,14 @@ func (k *bandState) isWrite() bool {
 	return k.entry.GetType() == raftpb.EntryNormal && len(k.entry.GetData()) > 0
 }
 
-// isForEntry reports whether this is the count of an entry. It also compares the data, because without Raft's rules two leaders can
-// have the same term.
+// isForEntry reports whether k tracks the entry e. It compares the data as well as the ID, because two leaders can have
+// the same term if a rule is switched off.
 func (k *bandState) isForEntry(e *raftpb.Entry) bool {
 	return entryID(k.entry) == entryID(e) && bytes.Equal(k.entry.GetData(), e.GetData())
 }
 
-// isStoredBy reports whether the entry is on a node's disk now. Snapshots stand for the committed entries that they have replaced.
+// isStoredBy reports whether the entry is on a node's disk now. If the node has compacted that index, the entry counts
+// as stored if it was committed.
 func (k *bandState) isStoredBy(n *core.Node) bool {
 	disk, index := n.Disk(), k.index()
 	if purged, _ := disk.LogState(); index <= purged.Index {
@@ -45,7 +48,7 @@ func (k *bandState) isStoredBy(n *core.Node) bool {
 	return isOnDisk(disk, entryID(k.entry)) && k.isForEntry(readEntries(disk, index, index+1)[0])
 }
 
-// isInLogOf reports whether a node has the entry, if only in memory.
+// isInLogOf reports whether a node has the entry, either on disk or in memory.
 func (k *bandState) isInLogOf(n *core.Node) bool {
 	if unsaved := n.Unsaved(); len(unsaved) > 0 && unsaved[0].GetIndex() <= k.entry.GetIndex() {
 		return slices.ContainsFunc(unsaved, k.isForEntry)
@@ -63,7 +66,7 @@ func (k *bandState) holders(c *core.Cluster) (nodes nodeset.Set) {
 	return nodes
 }
 
-// leader returns the leader of the highest term that could commit the entry, or nil.
+// leader returns the leader with the highest term among those that have the entry in their logs, or nil.
 func (k *bandState) leader(c *core.Cluster) (leader *core.Node) {
 	for _, n := range c.Nodes() {
 		isNewer := n.IsLeader() && (leader == nil || n.State().Term > leader.State().Term)

@@ -11,18 +11,19 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// BandTracker folds the events of a run into its bands. The zero value is ready for a new run. A history.History has one.
+// BandTracker observes the events of a run, and keeps track of its bands. The zero value is ready for a new run. A
+// history.History has its own tracker.
 type BandTracker struct {
 	elections []bandState
-	entries   []bandState // those that are not committed, the last committed one, and the last committed write
+	entries   []bandState // the uncommitted entries, the last committed entry, and the last committed client write
 
-	lastOrder     int        // the highest rank so far
+	lastOrder     int        // the highest bandState.order so far
 	commit        core.Index // the highest index that a leader has committed
-	forgottenTerm core.Term  // elections up to this term are no longer counted
+	forgottenTerm core.Term  // no new elections are tracked for this term or earlier ones
 }
 
-// trackedMax limits the elections and the entries that a tracker remembers, and so its time for each event. Every node can be a
-// candidate of the same term without reaching it.
+// trackedMax limits the number of elections, and of entries, that a tracker remembers. This bounds the time that it
+// spends on an event. The limit is high enough for every node to be a candidate in the same term.
 const trackedMax = 64
 
 // Clone returns an independent tracker that has seen the same events.
@@ -54,7 +55,8 @@ func (t *BandTracker) Observe(c *core.Cluster, effects core.Effects) {
 	}
 }
 
-// onHardStateSaved counts a candidate's own vote. It also asks the node's memory, because a broken driver saves only the term.
+// onHardStateSaved counts a candidate's own vote when it reaches the disk. It also looks at the vote in the node's
+// memory, because a driver with a break may save the term without the vote.
 func (t *BandTracker) onHardStateSaved(c *core.Cluster, fx core.HardStateSaved) {
 	saved, state := fx.After.Vote, c.Nodes()[fx.Node-1].State()
 	isOwnVote := saved.Node == fx.Node || state.Term == saved.Term && state.Vote == fx.Node
@@ -65,7 +67,7 @@ func (t *BandTracker) onHardStateSaved(c *core.Cluster, fx core.HardStateSaved) 
 
 func (t *BandTracker) onStateChanged(c *core.Cluster, fx core.StateChanged) {
 	led, leads := fx.Before.Role == core.Leader, fx.After.Role == core.Leader
-	if leads && !led { // It can win before its own vote is on disk.
+	if leads && !led { // A candidate can win before its own vote is on disk.
 		t.addVote(c, fx.Node, fx.Node, fx.After.Term)
 	}
 	if (led || leads) && fx.After.Commit > fx.Before.Commit {
@@ -89,8 +91,8 @@ func (t *BandTracker) addVote(c *core.Cluster, voter, candidate core.NodeID, ter
 	t.addMembers(&t.elections[i], nodeset.Of(voter))
 }
 
-// forgetOldestTerm makes room for more elections. It spares the term of the newest band, which a node that campaigns alone must not
-// push out.
+// forgetOldestTerm makes room by dropping the elections of the oldest term. It spares the term of the newest election
+// band. Otherwise an isolated node, which starts one election after another, would evict the band that is being shown.
 func (t *BandTracker) forgetOldestTerm() {
 	var spared, oldest core.Term
 	if newest := newestBand(t.elections, nil); newest != nil {
@@ -105,7 +107,7 @@ func (t *BandTracker) forgetOldestTerm() {
 	t.forgottenTerm = max(t.forgottenTerm, oldest)
 }
 
-// addCopy counts an entry that a node has written.
+// addCopy records that a node has written an entry to its disk.
 func (t *BandTracker) addCopy(c *core.Cluster, writer *core.Node, e *raftpb.Entry) {
 	if i := slices.IndexFunc(t.entries, func(k bandState) bool { return k.isForEntry(e) }); i >= 0 {
 		if k := &t.entries[i]; !k.committed {
@@ -115,10 +117,11 @@ func (t *BandTracker) addCopy(c *core.Cluster, writer *core.Node, e *raftpb.Entr
 	}
 	k := bandState{term: core.Term(e.GetTerm()), entry: e}
 	if k.index() <= t.commit && !isSuperseded(c, &k) {
-		return // The writer is catching up.
+		return // The writer is only catching up on an entry that is already committed.
 	}
 	k.voters = membership.VotersOf(cmp.Or(k.leader(c), writer).Membership())
-	t.addMembers(&k, k.holders(c).With(writer.ID())) // The disks fill in an entry that was dropped for lack of room.
+	// The entry may have been tracked before, and evicted because of trackedMax. So look for it on all disks.
+	t.addMembers(&k, k.holders(c).With(writer.ID()))
 	if len(t.entries) >= trackedMax {
 		oldest := slices.IndexFunc(t.entries, func(k bandState) bool { return !k.committed })
 		t.entries = slices.Delete(t.entries, oldest, oldest+1)
@@ -126,7 +129,7 @@ func (t *BandTracker) addCopy(c *core.Cluster, writer *core.Node, e *raftpb.Entr
 	t.entries = append(t.entries, k)
 }
 
-// isSuperseded reports whether another entry is known to be committed at an entry's index.
+// isSuperseded reports whether a different entry is known to be committed at the index of k's entry.
 func isSuperseded(c *core.Cluster, k *bandState) bool {
 	for _, n := range c.Nodes() {
 		if purged, last := n.Disk().LogState(); purged.Index < k.index() && k.index() <= min(last.Index, n.Saved().Commit) {
@@ -146,7 +149,8 @@ func (t *BandTracker) addMembers(k *bandState, nodes nodeset.Set) {
 	}
 }
 
-// commitUpTo freezes the counts of a leader's entries up to an index, and drops the counts that can no longer be shown.
+// commitUpTo marks the leader's entries up to index as committed, after which their bands gain no members. It then
+// drops the entries that Bands can no longer return.
 func (t *BandTracker) commitUpTo(c *core.Cluster, leader *core.Node, index core.Index) {
 	t.commit = max(t.commit, index)
 	var last, lastWrite *raftpb.Entry

@@ -68,7 +68,7 @@ func BriefOf(m *raftpb.Message) say.Text {
 	return firstThatFits(messageLabel(m, false))
 }
 
-// ShortBrief returns a shorter form of Brief, for where there is little room. For most messages, that is Brief itself.
+// ShortBrief returns a shorter form of Brief, for narrow spaces. For most messages, it returns Brief unchanged.
 func (m Message) ShortBrief() say.Text {
 	if !m.acknowledges {
 		return m.Brief

@@ -9,9 +9,9 @@ import (
 	"glassraft/memstore"
 )
 
-// A log can be long, but an event changes only its end. So a frame reuses the unchanged
-// entries of the previous frame. Entries on the same disk need no comparison while the
-// log there only grows (memstore.Lineage). All others are compared one by one.
+// A log can be long, but most events change only its end. So a frame reuses the unchanged entries of the previous
+// frame. As long as a disk's memstore.Lineage stays the same, its log has only grown, so the entries that were read
+// from it need no comparison. All other entries are compared one by one.
 
 // captureLog captures a node's log. previous may be a log of any other frame, because
 // captureLog checks which of its entries are unchanged. If inPlace is set, the new log may
@@ -52,7 +52,7 @@ func captureLog(n *core.Node, previous *Log, inPlace bool) Log {
 	return log
 }
 
-// captureRaftLog captures the log of a node whose raft has accepted a snapshot that is not on disk yet.
+// captureRaftLog captures the log that raft uses after it has accepted a snapshot that is not on disk yet.
 func captureRaftLog(snapshot *raftpb.Snapshot, n *core.Node) *Log {
 	meta := snapshot.GetMetadata()
 	id := core.LogID{Term: core.Term(meta.GetTerm()), Index: core.Index(meta.GetIndex())}
@@ -65,8 +65,9 @@ func captureRaftLog(snapshot *raftpb.Snapshot, n *core.Node) *Log {
 	return log
 }
 
-// WithRaftLog returns n itself, unless a leader's snapshot waits for its disk. Then it returns a copy whose Log is the one that raft
-// uses: that snapshot and the entries after it.
+// WithRaftLog returns the node with the log that raft currently uses. Usually that is n itself. If raft has accepted a
+// leader's snapshot that is not on disk yet, it is a copy of n whose Log consists of that snapshot and the entries
+// after it.
 func (n *Node) WithRaftLog() *Node {
 	if n.raftLog == nil {
 		return n
@@ -98,9 +99,8 @@ type entryBuilder struct {
 	total     int  // the final number of entries
 }
 
-// newEntryBuilder returns a builder for the entries after an index. unchanged is the number of
-// leading entries that can be taken from the other frame's log, and total is the final number
-// of entries.
+// newEntryBuilder returns a builder for a log that is compacted up to index. unchanged is the number of leading entries
+// that can be taken from previous, and total is the final number of entries.
 func newEntryBuilder(previous *Log, index core.Index, unchanged, total int) *entryBuilder {
 	l := &entryBuilder{total: total}
 	compacted := index - previous.Compacted.Index

@@ -24,8 +24,9 @@ func (e Entry) Words() string {
 	return e.Label
 }
 
-// ChangeSign returns a membership change in two or three characters, and the number of its operations. The sign is "+S6", "−S2",
-// or "±" for several operations. It is "" for an update, for leaving a joint configuration, and for other kinds of entries.
+// ChangeSign abbreviates a membership change to two or three characters, and returns how many operations (such as
+// adding one node) it has. The sign is like "+S6" or "−S2", or "±" for several operations. It is "" for
+// ConfChangeUpdateNode, for leaving a joint configuration, and for other kinds of entries.
 func (e Entry) ChangeSign() (sign string, operations int) {
 	if e.Kind != KindConfiguration {
 		return "", 0
@@ -67,13 +68,14 @@ func (e Entry) AddsLearner() bool {
 	return e.Kind == KindConfiguration && slices.ContainsFunc(operationsOf(e.Label), isForLearner)
 }
 
-// Description returns Label, with a membership change in words: append “add S6”.
+// Description returns Label, except that it spells out a membership change, as in: append “add S6”.
 func (m Message) Description() string { return cmp.Or(m.description, m.Label) }
 
-// Description returns Label, with a membership change in words: write “add S6”.
+// Description returns Label, except that it spells out a membership change, as in: write “add S6”.
 func (op Operation) Description() string { return cmp.Or(op.description, op.Label) }
 
-// templateValue returns the entry's label or words as a value for a template. Those of a request are the user's own.
+// templateValue prepares text, which describes the entry, as an argument for say.Fill. The text of a client's request
+// comes from the user, so it is marked as not to be translated.
 func (e Entry) templateValue(text string) any {
 	if e.Kind == KindConfiguration || e.Kind == KindNoOp {
 		return text
@@ -81,7 +83,7 @@ func (e Entry) templateValue(text string) any {
 	return say.Verbatim(text)
 }
 
-// isSingleConfChange reports whether there is a single entry, which changes the membership.
+// isSingleConfChange reports whether entries consists of exactly one membership change.
 func isSingleConfChange(entries []*raftpb.Entry) bool {
 	return len(entries) == 1 && entries[0].GetType() != raftpb.EntryNormal
 }
@@ -96,9 +98,9 @@ var changeTemplates = [...]say.Text{
 	membership.AddLearner: "learner {node}", // Translators: A change that adds the node as a learner.
 }
 
-// ChangeWords puts the text of a membership change (core.ConfChange.String) into words: "v6 r2" becomes "add S6, remove S2".
-// It leaves out the options that follow the operations. It returns any other text unchanged. Check the kind of an entry
-// or a request first: "v2" may also be a key.
+// ChangeWords spells out the text of a membership change (core.ConfChange.String): "v6 r2" becomes "add S6, remove S2".
+// It leaves out the options that follow the operations, and returns any other text unchanged. Call it only for an entry
+// or a request of KindConfiguration, because a key such as "v2" looks like a change too.
 func ChangeWords(text string) string {
 	var phrases []string
 	for _, op := range operationsOf(text) {

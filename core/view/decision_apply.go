@@ -7,14 +7,15 @@ import (
 	"glassraft/fsm"
 )
 
-// decideApply is about the last entry of the event that the state machine has skipped.
+// decideApply returns a decision if the state machine skipped a repeated or stale request in this event. If it skipped
+// several, the decision is about the last one.
 func decideApply(n nodeStep, _ *Message) (*Decision, Verdict) {
 	for _, fx := range slices.Backward(n.effects) {
 		applied, is := fx.(core.Applied)
 		if !is || applied.Node != n.id || applied.SkippedBySequence == 0 {
 			continue
 		}
-		request, _ := fsm.ParseRequest(applied.Entry.GetData()) // The machine has parsed it.
+		request, _ := fsm.ParseRequest(applied.Entry.GetData()) // The state machine has already parsed it without error.
 		entry := entryID(applied.Entry)
 		repeat := &Repeat{Client: request.Client, InEntry: request.Sequence, InSession: applied.SkippedBySequence}
 		check := Check{Kind: CheckNewRequest, Verdict: Failed, Decides: true, Left: entry, Repeat: repeat}

@@ -7,13 +7,14 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// This file finds the check that decided.
+// This file derives a decision's outcome from its checks, and picks the decider (see Decision.Decider).
 
-// checklist holds checks, each with the verdict that it would have on its own.
+// checklist holds the checks of a decision. Before evaluate, each has the verdict that it would have on its own.
 type checklist []Check
 
-// evaluate marks the first check that doesn't pass as the one that decides, or else the last one whose rule is on. The checks after
-// it become NotReached. It returns the outcome. The two tallies of a joint configuration count together.
+// evaluate marks the decider, and returns its verdict as the outcome. It skips checks whose rule is off. The decider is
+// the first check that doesn't pass, and the checks after it become NotReached. If all pass, it is the last one. The
+// two tallies of a joint configuration act as one check: both keep their verdicts, and Failed outweighs NotYet.
 func (list checklist) evaluate() Verdict {
 	decider := -1
 	for i, c := range list {
@@ -36,7 +37,7 @@ func (list checklist) evaluate() Verdict {
 	return list[decider].Verdict
 }
 
-// markDecider makes the first check that matches the one that decides. If none matches, nothing changes.
+// markDecider makes the first matching check the decider. If none matches, nothing changes.
 func (list checklist) markDecider(matches func(Check) bool) {
 	if decider := slices.IndexFunc(list, matches); decider >= 0 {
 		for i := range list {
@@ -49,14 +50,17 @@ func (list checklist) markDeciderKind(kind CheckKind) {
 	list.markDecider(func(c Check) bool { return c.Kind == kind })
 }
 
-// markIgnoredRule marks the first rule that would have stopped the node, but is off.
+// markIgnoredRule looks for the first check that would have stopped the node if its rule were on, and makes it the
+// decider.
 func (list checklist) markIgnoredRule() {
 	list.markDecider(func(c Check) bool { return c.RuleOff && (c.Verdict == Failed || c.Verdict == NotYet) })
 }
 
-// evaluateTallies is settle for a decision that counts voters. news has the voters whose answers came with the event.
-// If all checks pass, the count decides, and of two lists the one that had the least to spare without the news.
-// If both lists are short, it is one that the news concerns.
+// evaluateTallies is like evaluate, for a decision that counts voters. newVoters holds the voters whose responses
+// arrived in this event. If all checks pass, a tally becomes the decider.
+//
+// A joint configuration has two tallies to choose from. If both pass, the decider is the one that was furthest from
+// passing before the event. If both fall short, it is the one that includes more of newVoters.
 func (list checklist) evaluateTallies(newVoters nodeset.Set) Verdict {
 	outcome := list.evaluate()
 	counts := slices.DeleteFunc(slices.Clone(list), func(c Check) bool {

@@ -14,9 +14,10 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// This file has the decisions of candidates and leaders, which mostly count.
+// This file has the decisions of candidates and leaders. Most of them count votes or acknowledgements.
 
-// tallies returns a check for each list of voters, which waits for a majority.
+// tallies returns a check for each list of voters. Its verdict is Passed if counted includes a majority of that list,
+// and NotYet otherwise.
 func (m Membership) tallies(kind CheckKind, counted nodeset.Set) (checks checklist) {
 	for i, voters := range [][]core.NodeID{m.Voters, m.Outgoing} {
 		if len(voters) > 0 {
@@ -28,6 +29,7 @@ func (m Membership) tallies(kind CheckKind, counted nodeset.Set) (checks checkli
 	return checks
 }
 
+// decideElection returns a decision if a candidate or a pre-candidate counts a new vote or refusal in this event.
 func decideElection(n nodeStep, m *Message) (*Decision, Verdict) {
 	was, now := n.was, n.now
 	if was.Campaign == nil || len(was.Membership.Voters) == 0 || !was.Membership.hasSameVoters(now.Membership) {
@@ -60,7 +62,7 @@ func decideElection(n nodeStep, m *Message) (*Decision, Verdict) {
 	return d, checklist(d.Checks).evaluateTallies((granted | refused) &^ answered)
 }
 
-// countVotes returns the count of a candidate or a pre-candidate, without an outcome.
+// countVotes tallies the votes of a candidate or a pre-candidate. The caller sets the decision's Outcome.
 func (n *Node) countVotes(granted, refused nodeset.Set) *Decision {
 	checks := n.Membership.tallies(CheckVotes, granted)
 	for i := range checks {
@@ -81,7 +83,7 @@ func (n *Node) countVotes(granted, refused nodeset.Set) *Decision {
 	return &Decision{Kind: DecideElection, Checks: checks, Term: n.Term}
 }
 
-// isBallotFor reports whether a candidate or a pre-candidate counts the message.
+// isBallotFor reports whether the message is a vote or a refusal for n's current campaign.
 func (m *Message) isBallotFor(n *Node) bool {
 	if n.hasRole(core.PreCandidate) {
 		return m.is(raftpb.MsgPreVoteResp) && (m.Term == n.Term || !m.Reject)
@@ -94,7 +96,8 @@ func (n nodeStep) keepsLeading() bool {
 	return n.was.hasRole(core.Leader) && n.now.hasRole(core.Leader) && n.was.Term == n.now.Term
 }
 
-// decideCommit is about the index that has just reached a majority, or else the one that was just acknowledged.
+// decideCommit returns a leader's decision whether to commit an index: the index that has just reached a majority or,
+// if there is none, the index that was just acknowledged.
 func decideCommit(n nodeStep, _ *Message) (*Decision, Verdict) {
 	was, now := n.was, n.now
 	if !n.keepsLeading() || !now.isVoter(n.id) && !was.Membership.hasSameVoters(now.Membership) {
@@ -107,7 +110,7 @@ func decideCommit(n nodeStep, _ *Message) (*Decision, Verdict) {
 		}
 	}
 	quorumIndex := now.majorityIndex()
-	if quorumIndex > now.Log.Last().Index { // Only a lost disk or a missing rule puts a majority ahead of its leader.
+	if quorumIndex > now.Log.Last().Index { // A majority can only be ahead of its leader after a lost disk, or with a rule off.
 		return nil, NotReached
 	}
 	if quorumIndex > max(was.majorityIndex(), was.Commit) {
@@ -122,7 +125,7 @@ func decideCommit(n nodeStep, _ *Message) (*Decision, Verdict) {
 	checks := commitChecks(now, entry.ID, holders)
 	expected := checks.evaluateTallies(holders &^ nodeset.Of(was.votersWithIndex(index)...))
 	d := &Decision{Kind: DecideCommit, Checks: checks, Index: index, Outcome: Passed}
-	if now.Commit < index { // The library only shows that it doesn't commit, not for how long.
+	if now.Commit < index { // The frames can't tell NotYet from Failed, so take that from the checks.
 		d.Outcome = NotYet
 		if expected == Failed {
 			d.Outcome = Failed
@@ -145,7 +148,8 @@ func commitChecks(n *Node, entry core.LogID, holders nodeset.Set) checklist {
 	})
 }
 
-// decideRead is about a read that has just reached the leader, or about the oldest one that waits for confirmations.
+// decideRead returns a leader's decision whether to serve a read: either a read that has just arrived or, after a
+// heartbeat response, the oldest unconfirmed read.
 func decideRead(n nodeStep, m *Message) (*Decision, Verdict) {
 	was, now := n.was, n.now
 	if !n.keepsLeading() {
@@ -182,14 +186,16 @@ func (n nodeStep) isAskedToRead() bool {
 	return n.event.Kind() == core.KindRead || sent.Read
 }
 
-// readChecks returns the checks of raft.stepLeader for a read, and then the driver's.
+// readChecks returns raft's checks for a read (raft.stepLeader), followed by the driver's check that the read index has
+// been applied.
 func readChecks(n *Node, read pendingRead) checklist {
 	checks := leadershipChecks(n, read.confirmedBy)
 	termCommit := checks.find(CheckTermCommit)
-	if termCommit.Verdict == NotYet && !termCommit.RuleOff { // The read gets its index only once it is released.
+	// raft holds the read back until the leader's first commit, so it has no read index yet.
+	if termCommit.Verdict == NotYet && !termCommit.RuleOff {
 		return checks
 	}
-	if read.forwarded { // The node that was asked waits for its own state machine.
+	if read.forwarded { // The follower that forwarded the read waits for its own state machine.
 		return checks
 	}
 	return append(checks, Check{
@@ -200,7 +206,7 @@ func readChecks(n *Node, read pendingRead) checklist {
 	})
 }
 
-// leadershipChecks returns the checks by which a leader makes sure that its commit index is the cluster's.
+// leadershipChecks returns the checks by which a leader makes sure, before a read, that its commit index is up to date.
 func leadershipChecks(n *Node, confirmedBy nodeset.Set) checklist {
 	isAlone := len(n.Membership.Voters) == 1 && len(n.Membership.Outgoing) == 0
 	if isAlone {
@@ -224,6 +230,7 @@ func leadershipChecks(n *Node, confirmedBy nodeset.Set) checklist {
 	return checks
 }
 
+// decideSendSnapshot returns a decision if a follower's message makes its leader switch to sending it a snapshot.
 func decideSendSnapshot(n nodeStep, m *Message) (*Decision, Verdict) {
 	if m == nil || !n.keepsLeading() {
 		return nil, NotReached
@@ -234,7 +241,7 @@ func decideSendSnapshot(n nodeStep, m *Message) (*Decision, Verdict) {
 		return nil, NotReached
 	}
 	first, last := n.was.Log.Compacted.Index+1, n.was.Log.Last()
-	if next > last.Index { // Only a lost disk or a missing rule puts a follower ahead of its leader.
+	if next > last.Index { // A follower can only be ahead of its leader after a lost disk, or with a rule off.
 		return nil, NotReached
 	}
 	checks := checklist{
@@ -246,8 +253,8 @@ func decideSendSnapshot(n nodeStep, m *Message) (*Decision, Verdict) {
 	return d, passedIf(needsSnapshot, Failed)
 }
 
-// loggedNextIndex returns the follower's next index as the library logged it when it sent a snapshot. The frames don't have it,
-// because a refusal lowers it and the snapshot raises it within one event.
+// loggedNextIndex returns the follower's next index as the library logged it when it sent a snapshot. Neither frame has
+// that value, because a rejection can lower it and the snapshot raise it again within one event.
 func (n nodeStep) loggedNextIndex() (core.Index, bool) {
 	_, progress, _ := strings.Cut(logged.Find(n.effects, "sent snapshot[index: ").Line, " next=")
 	digits, _, _ := strings.Cut(strings.TrimSuffix(progress, "]"), " ")
@@ -255,6 +262,7 @@ func (n nodeStep) loggedNextIndex() (core.Index, bool) {
 	return core.Index(next), err == nil
 }
 
+// decideQuorum returns a decision if a tick makes a leader run its quorum check (CheckQuorum).
 func decideQuorum(n nodeStep, _ *Message) (*Decision, Verdict) {
 	if n.event.Kind() != core.KindTick || !n.was.hasRole(core.Leader) {
 		return nil, NotReached

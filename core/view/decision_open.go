@@ -7,8 +7,12 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// OpenCount returns what a node has counted so far for a decision that it still waits to make, or nil if there is none. kind is
-// DecideElection (which includes a pre-vote), DecideCommit for the entry at index, or DecideRead for the oldest read that waits.
+// OpenCount returns a decision that the node has not made yet, with the votes or acknowledgements that it has counted
+// so far. It returns nil if there is no such decision. kind selects the decision:
+//
+//   - DecideElection: the node's election or pre-vote.
+//   - DecideCommit: whether to commit the entry at index.
+//   - DecideRead: whether to serve the oldest unconfirmed read.
 func (n *Node) OpenCount(kind DecisionKind, index core.Index) *Decision {
 	var d *Decision
 	entry, hasEntry := n.Log.At(index)
@@ -26,7 +30,7 @@ func (n *Node) OpenCount(kind DecisionKind, index core.Index) *Decision {
 		return nil
 	}
 	d.Node, d.Role, d.Outcome = n.ID, n.role(), checklist(d.Checks).evaluateTallies(0)
-	if d.Outcome == Passed { // The library has not acted on it, so the checks don't explain what it does.
+	if d.Outcome == Passed { // The checks pass although the library is still waiting, so they would mislead.
 		return nil
 	}
 	d.Checks = slices.DeleteFunc(d.Checks, func(c Check) bool { return c.Verdict == NotReached })

@@ -7,9 +7,12 @@ import (
 	"glassraft/core/internal/logged"
 )
 
-// This file has the decisions that are only worth showing if the node says no: to a client, or to an order to take over.
+// This file has the decisions that are mainly worth showing if the node refuses: about a client's request, or about
+// MsgTimeoutNow.
 
-// decideProposal is about a client's request, which another node may have forwarded (raft.stepLeader and stepFollower, MsgProp).
+// decideProposal returns a decision if the node refuses a client's request, which another node may have forwarded
+// (raft.stepLeader and stepFollower, MsgProp). It also returns one if a leader accepts a membership change only because
+// it lacks core.RuleOneChange.
 func decideProposal(n nodeStep, m *Message) (*Decision, Verdict) {
 	d := &Decision{Kind: DecideProposal}
 	switch kind := n.event.Kind(); {
@@ -38,7 +41,7 @@ func decideProposal(n nodeStep, m *Message) (*Decision, Verdict) {
 	return d, checks.evaluate()
 }
 
-// proposalChecks returns the first checks, which a node makes of any request.
+// proposalChecks returns the checks that come first for every kind of request.
 func proposalChecks(n *Node) checklist {
 	if !n.hasRole(core.Leader) {
 		return checklist{{Kind: CheckLeaderKnown, Verdict: passedIf(n.Leader != 0, Failed), Holder: n.Leader}}
@@ -49,7 +52,7 @@ func proposalChecks(n *Node) checklist {
 	}
 }
 
-// changeChecks returns a leader's further checks of a membership change.
+// changeChecks returns the additional checks that a leader makes for a membership change.
 func changeChecks(n nodeStep) checklist {
 	applied := changeAppliedCheck(n.was, n.was.pendingChange)
 	applied.RuleOff = n.was.Lacks(core.RuleOneChange)
@@ -71,7 +74,8 @@ func changeAppliedCheck(n *Node, change core.Index) Check {
 	}
 }
 
-// decideTakeOver is about an order to campaign (raft.stepFollower, MsgTimeoutNow, and raft.hup).
+// decideTakeOver returns a decision if the node receives MsgTimeoutNow but doesn't campaign (raft.stepFollower and
+// raft.hup).
 func decideTakeOver(n nodeStep, m *Message) (*Decision, Verdict) {
 	if m == nil || !m.is(raftpb.MsgTimeoutNow) {
 		return nil, NotReached

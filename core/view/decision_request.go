@@ -7,9 +7,10 @@ import (
 	"glassraft/core/internal/logged"
 )
 
-// This file has the decisions in which a node compares a message with its own state, in the order of raft.Step.
+// This file has the decisions in which a node compares a message with its own state. The checks are in the same order
+// as in raft.Step.
 
-// decideRequest is about a request, or about any message from an earlier term.
+// decideRequest returns the decision about a request (see isRequest), or about any message from an earlier term.
 func decideRequest(n nodeStep, m *Message) (*Decision, Verdict) {
 	if m == nil {
 		return nil, NotReached
@@ -43,7 +44,8 @@ func newDecisionAbout(m *Message, kind DecisionKind) *Decision {
 	return &Decision{Kind: kind, Message: m, Peer: m.From, Term: m.Term}
 }
 
-// decideNewTerm is about a message from a later term that is not a request. A granted pre-vote only names such a term.
+// decideNewTerm returns the decision about a message from a later term that is not a request. It excludes a granted
+// pre-vote, which carries a later term but doesn't make the receiver adopt it.
 func decideNewTerm(n nodeStep, m *Message) (*Decision, Verdict) {
 	if m == nil || m.Term <= n.was.Term {
 		return nil, NotReached
@@ -76,6 +78,8 @@ func decideVote(n nodeStep, d *Decision) (*Decision, Verdict) {
 	d.Ignored = d.Ignored || logged.Contains(n.effects, logged.InLease)
 	d.UnknownCandidate = n.was.isUnknownCandidate(d.Peer)
 
+	// Pick a more informative decider, if there is one: the leadership transfer that overrode the lease, or the
+	// comparison of last terms that the candidate would have won if its rule were on.
 	lastTerm := checks.find(CheckLastTerm)
 	wouldWinByTerm := lastTerm.RuleOff && lastTerm.Left.Term > lastTerm.Right.Term
 	switch {
@@ -126,7 +130,7 @@ func decideAppend(n nodeStep, d *Decision) (*Decision, Verdict) {
 	expected := checks.evaluate()
 	isOld := m.Term < n.was.Term || m.Index < n.was.Commit
 	if checks.find(CheckConflict).Decides {
-		expected = Passed // A conflict costs the node's own entries, not those of the request.
+		expected = Passed // On a conflict, the node deletes its own entries and accepts the request.
 	}
 	d.Kind, d.Checks = DecideAppend, checks
 	d.Outcome = passedIf(!isOld && !n.rejectedAppend(), Failed)
@@ -135,7 +139,8 @@ func decideAppend(n nodeStep, d *Decision) (*Decision, Verdict) {
 	d.Routine = isOld || isEmpty && d.Outcome == Passed
 	switch {
 	case d.Deleted > 0:
-		checks.markDeciderKind(CheckConflict) // also if nothing conflicts, and the rule is off
+		// A node that lacks core.RuleConflictOnlyCut also deletes entries when nothing conflicts.
+		checks.markDeciderKind(CheckConflict)
 	case d.Appended > 0 && !checks.find(CheckPrevious).RuleOff:
 		checks.markDeciderKind(CheckPrevious)
 	}
@@ -143,8 +148,9 @@ func decideAppend(n nodeStep, d *Decision) (*Decision, Verdict) {
 	return d, expected
 }
 
-// addFollowerCommit adds the checks by which a follower learns its leader's commit index from an accepted message (Figure 2,
-// AppendEntries, rule 5). They decide if the message changes nothing else. The logs are known to match up to matched.
+// addFollowerCommit adds the checks by which a follower learns its leader's commit index from an accepted message (Raft
+// paper Figure 2, AppendEntries, rule 5). If the message changes nothing but the commit index, CheckLeaderCommit
+// becomes the decider. matched is the index up to which the two logs are known to match.
 func (d *Decision) addFollowerCommit(n nodeStep, matched core.Index) {
 	m, own := d.Message, n.was.Commit
 	if d.Outcome != Passed || m.Commit <= own {
@@ -203,7 +209,7 @@ func appendChecks(n *Node, m *Message) (checks checklist, known bool) {
 	return append(checks, conflict), true
 }
 
-// decideInstall follows raft.restore.
+// decideInstall completes the decision whether to install a snapshot. Its checks mirror raft.restore.
 func decideInstall(n nodeStep, d *Decision) (*Decision, Verdict) {
 	m, was := d.Message, n.was
 	end := core.LogID{Term: m.snapshotTerm, Index: m.Index}

@@ -39,7 +39,7 @@ func (a appendExplainer) explain() (say.Text, say.Text) {
 	return a.explainWithRules(), "Raft paper §5.3"
 }
 
-// explainWithRules explains an append request that no missing rule has affected.
+// explainWithRules explains the normal case, in which no switched-off rule has affected the append request.
 func (a appendExplainer) explainWithRules() string {
 	m, commit := a.m, describeNewCommit(a.delivery)
 	switch {
@@ -75,7 +75,8 @@ func (a appendExplainer) addedText() string {
 	return entryRangeText(a.added[0], a.added[len(a.added)-1])
 }
 
-// explainWithoutRule explains an append request that a rule would have handled otherwise; "" for any other.
+// explainWithoutRule explains an append request that the node handled differently because a rule is off; "" for any
+// other.
 func (a appendExplainer) explainWithoutRule() string {
 	m, text := a.m, ""
 	cut, cuts := a.ignoredRule(core.RuleConflictOnlyCut)
@@ -124,7 +125,8 @@ func entryRangeText(first, last Entry) string {
 // logIDText formats an entry's index and term: "2 (term 1)".
 func logIDText(id core.LogID) string { return say.Fill("{index} (term {term})", id.Index, id.Term) } // Translators: An {entry}, after the word "entry".
 
-// unsavedSentence makes a sentence of a clause about new entries, and adds that they are not on disk yet.
+// unsavedSentence turns a clause such as "S2 appends entry 3" into a sentence. It adds that the entries are only in
+// memory, unless the text is for AsMove(true).
 func unsavedSentence(s *step, appends string) string {
 	if s.variant.isSaved() {
 		return fullStop(appends)
@@ -140,7 +142,8 @@ func describeNewCommit(d delivery) string {
 	return describeLearnedCommit(d, say.Fill("{node} also learns", d.m.To))
 }
 
-// describeLearnedCommit completes a sentence that begins like "S2 learns" with the receiver's commit index.
+// describeLearnedCommit says how far the receiver now knows the log to be committed. learns is the start of the
+// sentence, such as "S2 also learns".
 func describeLearnedCommit(d delivery, learns string) string {
 	if e, ok := d.now.Log.At(d.now.Commit); ok && d.now.Async && !e.OnDisk {
 		// Translators: {learns} is a subject with its verb, such as "S2 also learns" or "S2 hears from S1".

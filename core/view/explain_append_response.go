@@ -13,7 +13,7 @@ import (
 
 // This file explains the responses of followers to append requests and heartbeats.
 
-// responseExplainer explains what a follower's response teaches its leader.
+// responseExplainer explains what a leader learns from a follower's response.
 type responseExplainer struct {
 	delivery
 	knew, knows Progress // the leader's progress for the follower, before and after the response
@@ -76,8 +76,8 @@ func (r responseExplainer) explainRejection() string {
 	return say.Fill("{sender} refused, but that response is out of date, so nothing changes.", m.From)
 }
 
-// describeRetry says from which index the leader tries again, and how it got there (raft.stepLeader, MsgAppResp). Only a
-// leader that is probing uses the hint. Otherwise it goes back to the last acknowledged index.
+// describeRetry says from which index the leader tries again, and how it chose that index (raft.stepLeader,
+// MsgAppResp). Only a leader that is probing uses the hint. Otherwise it goes back to the last acknowledged index.
 func (r responseExplainer) describeRetry() string {
 	m, next := r.m, r.knows.Next
 	retries := say.Fill("{receiver} will try again from index {next}.", m.To, next)
@@ -96,7 +96,7 @@ func (r responseExplainer) explainCommit() string {
 	arrives := say.Fill("{sender}’s acknowledgement of index {index} arrives.", r.m.From, r.knows.Match)
 	quorum, holders := r.now.quorumText(), r.now.votersWithIndex(commit)
 	voters := english.ListValues(holders)
-	if len(r.now.Membership.Outgoing) > 0 { // A bare list would read as the members of the configurations.
+	if len(r.now.Membership.Outgoing) > 0 { // A bare list of nodes could be mistaken for the configurations' members.
 		voters = say.Fill("counting {nodes}", voters) // Translators: The {voters} in brackets after "a majority of each of the two configurations".
 	}
 	hasEntry := func(id core.NodeID) bool { return r.after.hasEntryOnDisk(id, r.id, commit) }

@@ -82,8 +82,9 @@ func selfAcknowledgementText(op *core.Operation) string {
 	return ""
 }
 
-// unwrittenPartsText names the parts of a write that are not on disk yet; "" if there are none. kept
-// is the number of its records that are on disk. n is the node before the event.
+// unwrittenPartsText names the parts of a write that are not on disk yet; "" if there are none. A write consists of
+// records: its entries, then its hard state (see core.CrashTorn). kept is the number of records that are on disk. n is
+// the node before the event.
 func unwrittenPartsText(n *Node, op *core.Operation, kept int) string {
 	if op.Apply {
 		return ""
@@ -107,8 +108,8 @@ func unwrittenPartsText(n *Node, op *core.Operation, kept int) string {
 	return listPhrases(parts)
 }
 
-// describeIgnoredWrite explains an acknowledgement that raft ignores, because the node's term
-// has changed since raft asked for the write.
+// describeIgnoredWrite explains that raft ignores a MsgStorageAppendResp, because the node's term has changed since
+// raft asked for the write.
 func describeIgnoredWrite(s nodeStep) string {
 	if !logged.Contains(s.effects, "ignored entry appends from a %s message with lower term", raftpb.MsgStorageAppendResp) {
 		return ""

@@ -154,8 +154,8 @@ func receivers(messages []*raftpb.Message) []core.NodeID {
 	return slices.Compact(to)
 }
 
-// describeLostOperation explains an operation that was not done, or only in part; "" if
-// it only had responses to send, or was just completed.
+// describeLostOperation explains an operation that the crash prevented or interrupted. It returns "" if the operation
+// only had responses to send, or if all its data reached the disk.
 func (c crashExplainer) describeLostOperation(fx core.OperationLost) say.Text {
 	op := fx.Operation
 	if op.Apply && c.after.unsound { // The entries may never have been written.

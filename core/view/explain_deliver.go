@@ -12,8 +12,8 @@ import (
 	"glassraft/core/say"
 )
 
-// This file explains what all messages have in common: their terms, and the leaders that they reveal. explainByType leads
-// to the rest.
+// This file explains what can happen with any delivered message: its term may be stale or new, and it may reveal a new
+// leader. explainByType dispatches to the explanations for each type of message.
 
 // delivery is the step of a node that has received a message.
 type delivery struct {
@@ -81,7 +81,7 @@ func (d delivery) explain() (say.Text, say.Text) {
 	return say.Sentences(preface, text), source
 }
 
-// describeArrival says that the message arrives, unless it has been introduced.
+// describeArrival says that the message arrives, unless an earlier sentence has already named it.
 func (d delivery) describeArrival() string {
 	if d.introduced {
 		return ""
@@ -190,8 +190,8 @@ func (d delivery) describeNewLeader() string {
 	return say.Fill(template, d.m.To, d.m.shortName(), d.m.From, d.m.Term, before.Leader)
 }
 
-// describeOverriddenLease explains why a follower with CheckQuorum doesn't ignore the vote request of a hand-over
-// (raft.Step); "" for other messages.
+// describeOverriddenLease explains that a follower's lease doesn't apply to a vote request that is part of a leadership
+// transfer (raft.Step); "" for other messages.
 func (d delivery) describeOverriddenLease() string {
 	follows := d.was.Leader != 0 && d.was.Leader != d.m.To
 	skipsCheck := d.m.forTransfer && d.was.checkQuorum && d.m.Term > d.was.Term

@@ -86,8 +86,8 @@ func freshSnapshotReason(s nodeStep, fx core.SnapshotProvided) say.Text {
 	return say.Fill("it has applied more entries since the one on disk, which ends at index {index} (fresh-snapshots)", stored) // Translators: The {reason} for a fresh snapshot; "it" is the driver.
 }
 
-// describeSnapshotReports says what the transport reported to the sender of a snapshot. Until that report,
-// the sender sends no entries to the receiver.
+// describeSnapshotReports says what the transport reported to the sender of a snapshot (raft.RawNode.ReportSnapshot).
+// While it waits for that report, the sender sends no entries to the receiver.
 func describeSnapshotReports(s *step) string {
 	if _, asked := s.event.(core.ReportSnapshot); asked {
 		return ""
@@ -154,8 +154,8 @@ func driverBugText(s nodeStep, fx core.ContractBroken) say.Text {
 	if !ok || provided.Fresh {
 		return fx.Break.Does()
 	}
-	// The driver sends the snapshot on disk instead of taking a new one, so the text of the break does not
-	// apply. That snapshot may have been correct when it was taken.
+	// Break.Does describes taking a snapshot with an old configuration. Here the driver sends the snapshot on disk
+	// instead, which may have been correct when it was taken, so that text doesn't apply.
 	if provided.Membership.Equal(core.Membership(s.now.Membership)) {
 		return ""
 	}

@@ -16,10 +16,10 @@ import (
 // node uses an old configuration. In this library, a change takes effect on a node when the node
 // applies it, and for that the node must know that it is committed.
 
-// describeAutomaticLeave says what becomes of the proposal with which a leader leaves a joint
-// configuration by itself (raft.appliedTo); "" if it makes none.
+// describeAutomaticLeave says that a leader proposes to leave a joint configuration automatically (raft.appliedTo), or
+// that it had to drop that proposal; "" if neither happened.
 func describeAutomaticLeave(s nodeStep) string {
-	switch { // The second log line is a part of the first.
+	switch { // The order matters, because the second text is a substring of the first.
 	case logged.Contains(s.effects, "not initiating automatic transition out of joint configuration"):
 		return say.Sentences(
 			say.Fill("{node} should now leave the joint configuration, but drops its own proposal: {reason}.", s.id, dropReason(s, "raft does not say why")),
@@ -30,7 +30,7 @@ func describeAutomaticLeave(s nodeStep) string {
 	return ""
 }
 
-// describeVotelessLeader explains a leader that loses its vote in this event, but not its role; "" otherwise.
+// describeVotelessLeader explains a leader that stops being a voter in this event, but stays the leader; "" otherwise.
 func describeVotelessLeader(s nodeStep) string {
 	switch {
 	case !s.now.hasRole(core.Leader) || !s.was.isVoter(s.id) || s.now.isVoter(s.id):
@@ -41,7 +41,8 @@ func describeVotelessLeader(s nodeStep) string {
 	return say.Fill("{node} is no longer a member, but stays the leader (step-down-on-removal is off).", s.id)
 }
 
-// describeStrandedRead explains a read that still waits although this event makes its leader the only voter; "" otherwise.
+// describeStrandedRead explains that a read keeps waiting for a heartbeat response, although this event has made the
+// leader the only voter; "" otherwise.
 func describeStrandedRead(s nodeStep) string {
 	switch {
 	case s.now.unconfirmedReads == 0 || !s.now.isOnlyVoter() || s.was.isOnlyVoter():
@@ -52,7 +53,8 @@ func describeStrandedRead(s nodeStep) string {
 	return say.Fill("A read still waits at {node}. Only the response to a heartbeat can confirm it, and no other member is left to send one.", s.id)
 }
 
-// describeRefusalByNonVoter explains that a node refuses a shorter log, but won't campaign with its own; "" for any other answer.
+// describeRefusalByNonVoter explains that a node refuses a candidate because its own log is more up to date, yet won't
+// campaign itself because it is not a voter; "" for any other response.
 func (v voteExplainer) describeRefusalByNonVoter() string {
 	hasBetterLog := v.checks.find(CheckLastTerm).Decides || v.checks.find(CheckLength).Decides
 	if !hasBetterLog || v.now.isVoter(v.id) {
@@ -61,7 +63,7 @@ func (v voteExplainer) describeRefusalByNonVoter() string {
 	return say.Fill("{node} won’t campaign with that log, because it doesn’t count itself as a voter.", v.id)
 }
 
-// describeUnknownCandidate explains a vote for a node that the voter doesn't know.
+// describeUnknownCandidate explains a vote for a candidate that is not in the voter's configuration.
 func (v voteExplainer) describeUnknownCandidate() string {
 	if !v.was.isUnknownCandidate(v.m.From) {
 		return ""
@@ -69,7 +71,9 @@ func (v voteExplainer) describeUnknownCandidate() string {
 	return say.Fill("{sender} isn’t in the configuration of {receiver}, but the library doesn’t check that.", v.m.From, v.m.To)
 }
 
-// describeUnannouncedTerm explains why a node that ignores an earlier term won't tell the sender of its own by asking for a vote; "" if it may.
+// describeUnannouncedTerm adds to the explanation of a message that is ignored because of its old term. The sender
+// would normally learn the newer term from the receiver's next vote request. The sentence says why no such request will
+// come: the receiver doesn't regard itself, or the sender, as a voter. In other cases it returns "".
 func (d delivery) describeUnannouncedTerm() string {
 	switch {
 	case !d.m.isLeaderMessage() && !d.m.is(raftpb.MsgVote), d.now.hasRole(core.Leader):

@@ -44,7 +44,8 @@ func describeLeaderRead(n *Node) string {
 	return describeReadCheck(n, checks)
 }
 
-// describeReadCheck says how a leader of several voters makes sure that it still leads, before it serves a read.
+// describeReadCheck says how a leader makes sure that it still leads before it serves a read, unless raft's shortcut
+// for a single voter applies.
 func describeReadCheck(n *Node, checks checklist) string {
 	switch {
 	case checks.find(CheckReadLease).Verdict == Passed:
@@ -76,8 +77,8 @@ func readsUpToText(last int) string {
 	return say.Fill("the reads up to number {number}", last) // Translators: A noun: a leader numbers its reads.
 }
 
-// describeConfirmedReads says which reads the response to a heartbeat confirms, and why it confirms no
-// others (raft.stepLeader, MsgHeartbeatResp).
+// describeConfirmedReads says which reads a heartbeat response confirms, and why it can't confirm later ones
+// (raft.stepLeader, MsgHeartbeatResp).
 func describeConfirmedReads(d delivery) string {
 	m, text := d.m, ""
 	if m.LastRead > 0 {

@@ -8,8 +8,9 @@ import (
 	"glassraft/core/say"
 )
 
-// This file explains decisions that depend on a rule of Raft that is switched off (core.Options.Without), or that a replay has
-// switched on again (core.Cluster.RestoredRules).
+// This file explains decisions that depend on a rule of Raft that is switched off (core.Options.Without), or that has
+// been restored. A run can be replayed with a core.Mend event, which restores all the rules that its options switch off
+// (core.Cluster.RestoredRules).
 
 // describeIgnoredRules says what each rule that is switched off would have prevented in this event.
 func describeIgnoredRules(s *step) string {
@@ -25,7 +26,7 @@ func describeIgnoredRules(s *step) string {
 	return text
 }
 
-// decisionWithRule says what the node would have done, as a phrase that follows its name.
+// decisionWithRule says what the node would have done if the rule were on, as a phrase that follows the node's name.
 func decisionWithRule(s nodeStep, fx core.RuleIgnored) say.Text {
 	switch fx.Rule {
 	case core.RuleLastTermFirst:
@@ -50,8 +51,8 @@ func decisionWithRule(s nodeStep, fx core.RuleIgnored) say.Text {
 	return "would have refused" // Translators: The {decision} after "With it, S2".
 }
 
-// describeRestoredRules points out where a rule acts that a replay has switched on again. It covers only those decisions that
-// other explanations pass over, because the rule makes a node do nothing.
+// describeRestoredRules points out what a restored rule prevented in this event. It covers only the cases in which the
+// rule makes a node do nothing, which the other explanations would not mention.
 func describeRestoredRules(s *step) string {
 	text := ""
 	for _, r := range s.after.restoredRules.List() {

@@ -47,8 +47,8 @@ func isProbe(s *step, m *raftpb.Message) bool {
 	case p.is(tracker.StateProbe):
 		return p.Next == after+1 && (empty || p.Paused)
 	}
-	// A leader also sends an empty request after the response to a heartbeat, if entries are still
-	// unacknowledged. Most other empty requests announce a new commit index.
+	// In StateReplicate, a leader also probes with an empty request after a heartbeat response, if entries are still
+	// unacknowledged. Most other empty requests announce a new commit index, and so come with a new HardState.
 	taken, _ := s.effects.First(core.KindReadyTaken).(core.ReadyTaken)
 	return p.is(tracker.StateReplicate) && empty && after > p.Match && raft.IsEmptyHardState(taken.Ready.HardState)
 }

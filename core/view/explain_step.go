@@ -20,10 +20,10 @@ type step struct {
 	variant variant
 }
 
-// variant says which wording of an explanation to make; see Explanation.AsMove.
+// variant selects the wording of an explanation; see Explanation.AsMove.
 type variant struct {
 	move, saved bool
-	consulted   bool // true once a sentence has depended on the wording
+	consulted   bool // true once isMove or isSaved has been called, which means that the wording can vary
 }
 
 func (v *variant) isMove() bool {
@@ -36,14 +36,14 @@ func (v *variant) isSaved() bool {
 	return v.saved
 }
 
-// nodeStep is a step as one node took it.
+// nodeStep is a step from the point of view of one node.
 type nodeStep struct {
 	*step
 	id       core.NodeID
 	was, now *Node // the node before and after the event; nil where it doesn't exist
 }
 
-// forNode returns the step as a node took it.
+// forNode returns the step from the point of view of the node id.
 func (s *step) forNode(id core.NodeID) nodeStep {
 	was, _ := s.before.Node(id)
 	now, _ := s.after.Node(id)
@@ -56,7 +56,8 @@ func (s *step) message() *Message {
 	return m
 }
 
-// ignoredRule returns the effect that says that the rule would have changed a decision in this event; false if there is none.
+// ignoredRule returns the event's RuleIgnored effect for r; false if there is none. That effect means that the rule is
+// off, and that a node would have acted differently with it.
 func (s *step) ignoredRule(r core.Rule) (core.RuleIgnored, bool) {
 	for _, fx := range s.effects {
 		if fx, ok := fx.(core.RuleIgnored); ok && fx.Rule == r {
@@ -87,7 +88,7 @@ func (s nodeStep) grantedVote(m *Message) bool {
 	return logged.Contains(s.effects, "cast %s for", m.Type)
 }
 
-// lost reports whether the event lost a message.
+// lost reports whether the message was lost in this event.
 func (s *step) lost(m *Message) bool {
 	return slices.ContainsFunc(s.effects, func(fx core.Effect) bool {
 		lost, ok := fx.(core.MessageLost)
@@ -100,8 +101,8 @@ func (s nodeStep) breakTookEffect(b core.Break) bool {
 	return slices.Contains(s.effects, core.Effect(core.ContractBroken{Node: s.id, Break: b}))
 }
 
-// peerProgress returns what a node knew about another before and after the event; zero
-// unless it leads.
+// peerProgress returns the node's Progress for a peer before and after the event. Each is zero unless the node was the
+// leader at that time.
 func (s nodeStep) peerProgress(peer core.NodeID) (was, now Progress) {
 	return s.was.progressOf(peer), s.now.progressOf(peer)
 }
@@ -109,7 +110,8 @@ func (s nodeStep) peerProgress(peer core.NodeID) (was, now Progress) {
 // rejectedAppend reports whether the node refused an append request, because the logs didn't match.
 func (s nodeStep) rejectedAppend() bool { return logged.Contains(s.effects, "rejected MsgApp") }
 
-// fromLeader returns the message of a type that the node has received from its current leader; false if there is none.
+// fromLeader returns the event's message, and reports whether it has the type t and reached the node from its current
+// leader.
 func (s nodeStep) fromLeader(t raftpb.MessageType) (*Message, bool) {
 	if s.event.Kind() != core.KindDeliver || s.effects.First(core.KindMessageLost) != nil {
 		return nil, false

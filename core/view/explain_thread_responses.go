@@ -8,8 +8,8 @@ import (
 	"glassraft/core/say"
 )
 
-// This file explains the responses from a node's threads to its own raft, which travel as
-// messages with core.Options.QueueResponses.
+// This file explains the responses from a node's threads to its own raft, such as MsgStorageAppendResp. With
+// core.Options.QueueResponses, they are in flight like other messages until an event delivers them.
 
 // threadName names the thread that responds: "S1’s append thread".
 func (m *Message) threadName() string {

@@ -60,7 +60,7 @@ func describeAbortedTransfer(s *step) string {
 	n, _ := s.after.Node(fx.Node)
 	switch s.event.(type) {
 	case core.Tick, core.Pause, core.SetClock: // Pause and SetClock also tick, to bring the node's clock up to date
-		if n.Standing == StandingOutside { // It drops proposals anyway.
+		if n.Standing == StandingOutside { // A removed leader still drops proposals afterwards.
 			return say.Fill("{successor} hasn’t taken over within an election timeout, so {node} gives up on the hand-over.", fx.To, fx.Node)
 		}
 		return say.Fill("{successor} hasn’t taken over within an election timeout, so {node} gives up on the hand-over and takes proposals again.", fx.To, fx.Node)
@@ -108,7 +108,8 @@ func explainTimeoutNow(d delivery) (string, string) {
 	return say.Fill("{message} arrives, but {node} {obstacle}.", d.m.shortName(), d.m.To, why), source
 }
 
-// describeLateTimeoutNow says that the leader has given up the transfer for which it sent an order to campaign; "" if it hasn't.
+// describeLateTimeoutNow says that the leader has already aborted the transfer for which it sent this MsgTimeoutNow; ""
+// if it hasn't.
 func describeLateTimeoutNow(d delivery) string {
 	sender, _ := d.before.Node(d.m.From)
 	if !sender.hasRole(core.Leader) || sender.Term != d.m.Term || sender.Transferee == d.m.To {

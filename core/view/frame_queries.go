@@ -14,7 +14,7 @@ import (
 
 // This file answers the questions that explanations ask about a frame's nodes, logs and messages. It has no sentences.
 
-// hasRole reports whether the node is up and has a role.
+// hasRole reports whether the node is up and has the role r.
 func (n *Node) hasRole(r core.Role) bool { return n.Role == r.String() }
 
 // role returns the role of a node that is up.
@@ -27,10 +27,10 @@ func (n *Node) role() core.Role {
 	return core.Follower
 }
 
-// is reports whether the message is of a type.
+// is reports whether the message has the type t.
 func (m *Message) is(t raftpb.MessageType) bool { return m.Type == t.String() }
 
-// is reports whether a leader's progress for a follower is in a state.
+// is reports whether the progress is in the state s.
 func (p Progress) is(s tracker.StateType) bool { return p.State == s.String() }
 
 // isLeaderMessage reports whether raft assumes that only leaders send this type of message.
@@ -51,7 +51,7 @@ func (n *Node) isVoter(id core.NodeID) bool {
 	return membership.IsVoter(core.Membership(n.Membership), id)
 }
 
-// isUnknownCandidate reports whether the node has a configuration, and that lacks a candidate.
+// isUnknownCandidate reports whether the node has a configuration that doesn't include the candidate id.
 func (n *Node) isUnknownCandidate(id core.NodeID) bool {
 	return len(n.Membership.Voters) > 0 && !n.Membership.has(id)
 }
@@ -59,7 +59,8 @@ func (n *Node) isUnknownCandidate(id core.NodeID) bool {
 // has reports whether a node belongs to the configuration.
 func (m Membership) has(id core.NodeID) bool { return membership.IsMember(core.Membership(m), id) }
 
-// IsQuorum reports whether the voters that count are a majority: of both lists, if the configuration is joint.
+// IsQuorum reports whether counts returns true for a majority of the voters. A joint configuration needs a majority of
+// both the incoming and the outgoing voters.
 func (m Membership) IsQuorum(counts func(voter core.NodeID) bool) bool {
 	voters := membership.VotersOf(core.Membership(m))
 	var counted nodeset.Set
@@ -75,7 +76,8 @@ func (m Membership) IsQuorum(counts func(voter core.NodeID) bool) bool {
 // on disk yet. Until then, Log shows what the disk holds.
 func (n *Node) awaitsSnapshot() bool { return n.Up && n.Commit > n.Log.Last().Index }
 
-// lastEntry returns where raft's log ends, which Log doesn't show while a snapshot is on its way to the disk.
+// lastEntry returns the ID of the last entry in raft's log. It differs from Log.Last while a snapshot is waiting to be
+// written to disk.
 func (n *Node) lastEntry() core.LogID { return cmp.Or(n.raftLogEnd, n.Log.Last()) }
 
 // hasSameVoters reports whether two configurations have the same lists of voters.
@@ -147,9 +149,9 @@ func (n *Node) majorityIndex() core.Index {
 	return highest
 }
 
-// hasEntryOnDisk reports whether the disk of the node id holds the same entry at index i as the
-// log of the node reference, or a snapshot that covers it. A node that acknowledged the entry may have lost it since,
-// or never had it, because disks can be wiped and drivers can have bugs.
+// hasEntryOnDisk looks up the entry at index i in the reference node's log. It reports whether the disk of the node id
+// has the same entry, or a snapshot that covers it. A node that acknowledged the entry may have lost it since, or never
+// had it, because disks can be wiped and drivers can have bugs.
 func (f *Frame) hasEntryOnDisk(id, reference core.NodeID, i core.Index) bool {
 	n, there := f.Node(id)
 	if !there {
@@ -164,7 +166,8 @@ func (f *Frame) hasEntryOnDisk(id, reference core.NodeID, i core.Index) bool {
 	return held && e.OnDisk && (!known || e.isSameAs(want))
 }
 
-// isSameAs compares the contents too, because two leaders of one term can make different entries with one ID.
+// isSameAs reports whether two entries are equal. It compares the contents as well as the IDs, because in an unsound
+// run two leaders of one term can create different entries with the same ID.
 func (e Entry) isSameAs(other Entry) bool {
 	return e.ID == other.ID && e.Kind == other.Kind && e.Text == other.Text
 }
@@ -186,7 +189,7 @@ func (l Log) firstConfChangeAfter(i core.Index) (Entry, bool) {
 	return Entry{}, false
 }
 
-// addedEntries returns the entries of a log that an earlier state of it didn't have.
+// addedEntries compares two versions of a log, and returns the entries that only the later version has.
 func addedEntries(was, now *Log) []Entry {
 	var added []Entry
 	for _, e := range now.Entries[sharedPrefixLength(was, now):] {
@@ -214,10 +217,11 @@ func (n *Node) isOnlyVoter() bool {
 	return n.Membership.IsQuorum(func(id core.NodeID) bool { return id == n.ID })
 }
 
-// CoveredIndex returns the index up to which the node has given up its log: by compaction, or for a leader's snapshot, which
-// may not be on disk yet.
+// CoveredIndex returns the index up to which the node has discarded its log, either by compaction or by accepting a
+// leader's snapshot. That snapshot may not be on disk yet.
 func (n *Node) CoveredIndex() core.Index { return max(n.Log.Compacted.Index, n.unsavedSnapshot) }
 
-// Lease returns how long a follower trusts its leader, which is also the time between a leader's checks for a majority. A slow clock
-// makes it longer. It is 0 without CheckQuorum, and while the node is down.
+// Lease returns how long a follower trusts its leader after hearing from it. On a leader, the same duration is the
+// interval between quorum checks. A slow clock makes it longer. It is 0 without CheckQuorum, and while the node is
+// down.
 func (n *Node) Lease() core.Time { return n.lease }

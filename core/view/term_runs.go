@@ -22,8 +22,8 @@ func (l Log) TermRuns() []TermRun {
 	return l.runs
 }
 
-// extendTermRuns returns the term runs of entries. unchanged is the number of leading entries
-// whose terms can be taken from the runs in known, so that only the other entries are read.
+// extendTermRuns returns the term runs of entries. known holds the runs of an earlier version of the log, and unchanged
+// is the number of leading entries that both versions share. Only the entries after those are read.
 func extendTermRuns(known []TermRun, unchanged int, entries []Entry) []TermRun {
 	if unchanged > 0 && unchanged == len(entries) && unchanged == countEntries(known) {
 		return known
