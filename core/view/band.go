@@ -29,7 +29,7 @@ type Band struct {
 type BandKind uint8
 
 const (
-	BandVoted    BandKind = iota // they voted for a candidate; the candidate's own vote counts once it is on disk
+	BandVoted    BandKind = iota // they sent a candidate their votes; its own vote counts once it is on disk
 	BandStored                   // they wrote an entry to their disks
 	BandHandOver                 // one is transferring leadership to the other
 )

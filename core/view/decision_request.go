@@ -45,7 +45,7 @@ func newDecisionAbout(m *Message, kind DecisionKind) *Decision {
 }
 
 // decideNewTerm returns the decision about a message from a later term that is not a request. It excludes a granted
-// pre-vote, which carries a later term but doesn't make the receiver adopt it.
+// pre-vote, which carries a later term but doesn't make the receiver adopt it, and MsgTimeoutNow (see decideTakeOver).
 func decideNewTerm(n nodeStep, m *Message) (*Decision, Verdict) {
 	if m == nil || m.Term <= n.was.Term {
 		return nil, NotReached
@@ -79,7 +79,7 @@ func decideVote(n nodeStep, d *Decision) (*Decision, Verdict) {
 	d.UnknownCandidate = n.was.isUnknownCandidate(d.Peer)
 
 	// Pick a more informative decider, if there is one: the leadership transfer that overrode the lease, or the
-	// comparison of last terms that the candidate would have won if its rule were on.
+	// comparison of last terms, if that favours the candidate but the voter lacks core.RuleLastTermFirst.
 	lastTerm := checks.find(CheckLastTerm)
 	wouldWinByTerm := lastTerm.RuleOff && lastTerm.Left.Term > lastTerm.Right.Term
 	switch {

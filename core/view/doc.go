@@ -11,7 +11,7 @@
 //   - [Capture] returns the [Frame] of a cluster, with a [Node] for each node.
 //   - [Explain] returns the [Explanation] of an event, from the frames before and after it.
 //   - [Decide] returns the reasons for a node's behaviour as data: a [Decision], such as whether to grant a vote, with
-//     a [Check] for each condition that the node tested.
+//     the conditions that led to it. Each condition is a [Check].
 //   - A [Band] holds the nodes that voted for a candidate or stored an entry. history.History.Bands returns the bands
 //     of a run.
 //   - [When] turns a predicate on frames into a predicate on clusters, which schedule.Run accepts.
