@@ -34,9 +34,9 @@ func (w World) hasLeaseReads() bool {
 
 // isAimed reports whether a director chooses the events of the run with a seed. The other runs follow the
 // clocks, which timeouts, slow state machines and conditions about time need.
-func (w World) isAimed(seed uint64) bool { return w.drawsAimed(seed) && !w.hasSlowApply(seed) }
+func (w World) isAimed(seed uint64) bool { return w.isPickedForAiming(seed) && !w.hasSlowApply(seed) }
 
-func (w World) drawsAimed(seed uint64) bool {
+func (w World) isPickedForAiming(seed uint64) bool {
 	const timedOneIn = 5
 	if w.isSimple(seed, timedRunsFirst) || !w.hasAimedRuns() {
 		return false
@@ -46,7 +46,7 @@ func (w World) drawsAimed(seed uint64) bool {
 
 // holding returns what the run with a seed keeps back, if it is aimed.
 func (w World) holding(seed uint64) director.Holding {
-	if w.varyVersion() < 2 || w.isSimple(seed, simpleRunsFirst) || !w.drawsAimed(seed) {
+	if w.varyVersion() < 2 || w.isSimple(seed, simpleRunsFirst) || !w.isPickedForAiming(seed) {
 		return director.HoldsNothing
 	}
 	const oneIn = 7 // for each kind
@@ -73,16 +73,16 @@ func (w World) aimedEvents(seed uint64, c *core.Cluster) generator {
 		Steady:          w.Steady,
 		AddsNodes:       w.varies("nodes"),
 		// The library has known faults with a single voter, which any removal from two nodes leaves.
-		SingleVoter:  !w.hasDeliberateBug() && (w.mayProvokeKnownFaults() || w.isPair()),
+		SingleVoter:  !w.hasDeliberateBug() && (w.mayProvokeKnownFaults() || w.hasTwoNodes()),
 		EmptyChanges: w.mayProvokeKnownFaults(),
 		Holding:      w.holding(seed),
 	}, c)
 	return func(r *Run) (core.Event, bool) { return d.Next(r.latest()) }
 }
 
-// isOutdated reports whether the cluster refused an event only because things have changed since a
+// isStaleEvent reports whether the cluster refused an event only because things have changed since a
 // director or a route planned it.
-func isOutdated(err error) bool {
+func isStaleEvent(err error) bool {
 	outdated := [...]error{
 		core.ErrNodeDown, core.ErrNodePaused, core.ErrDiskHangs, core.ErrNoSuchMessage,
 		core.ErrNothingNew, core.ErrNothingPending, core.ErrNothingReady, core.ErrOutOfRange,

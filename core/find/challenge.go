@@ -140,7 +140,7 @@ func (s *solver) expand(run *moveRun, from *moveState) []*moveState {
 	run.advanceTo(from)
 	var list []*moveState
 	for _, move := range from.attempt.Moves(run) {
-		if !s.deliversAll && isSilentDrop(run.Cluster(), move) {
+		if !s.inFlightMatters && isSilentDrop(run.Cluster(), move) {
 			continue
 		}
 		r := run.clone()

@@ -61,12 +61,12 @@ func LosingMove(c *challenge.Challenge, moves []string, workMax int) (int, error
 // from all of the player's positions share it, so no position is expanded twice.
 type positionGraph struct {
 	*solver
-	first     *challenge.Attempt
-	positions map[uint64]*position // by digest
-	withRun   map[int]*position    // for each number of moves, the position whose run was needed last
-	workLeft  int
-	// dropsStale is true if a message of an old term can never have an effect again; see dropStaleVotes.
-	dropsStale bool
+	first      *challenge.Attempt
+	positions  map[uint64]*position // by digest
+	cachedRuns map[int]*position    // for each number of moves, the position whose run was needed last
+	workLeft   int
+	// dropsStaleVotes is true if a message of an old term can never have an effect again; see dropStaleVotes.
+	dropsStaleVotes bool
 	// ignoresLinks is true if no goal can tell two positions apart that differ only in their cut links.
 	ignoresLinks bool
 }
@@ -82,9 +82,9 @@ type position struct {
 	wins       bool        // one of its moves meets the goals
 	isExpanded bool        // next is known, too
 	next       []*position // the positions after its moves, except those that break a goal
-	// relinked has the position after each move that sets all links, by its text. Positions that differ only in their
+	// afterLinkMove has the position after each move that sets all links, by its text. Positions that differ only in their
 	// links share it, because such a move takes them all to the same position.
-	relinked map[string]*position
+	afterLinkMove map[string]*position
 }
 
 func newPositionGraph(c *challenge.Challenge, workMax int) (*positionGraph, error) {
@@ -95,29 +95,29 @@ func newPositionGraph(c *challenge.Challenge, workMax int) (*positionGraph, erro
 	if err != nil {
 		return nil, err
 	}
-	s.start.isUnobserved = !needsThePast(first.attempt)
+	s.start.skipsChecker = !needsHistory(first.attempt)
 	countsMessages := func(goal script.Reach) bool { return goal.Condition.Mentions("in-flight") }
-	dropsStale := !s.exact && !slices.ContainsFunc(c.Goals, countsMessages) &&
+	dropsStale := !s.neverMerges && !slices.ContainsFunc(c.Goals, countsMessages) &&
 		!slices.ContainsFunc(c.AllowedActions(), mayLowerTerm)
 	seesLinks := func(goal script.Reach) bool { return goal.Condition.Mentions("cut", "in-flight") }
 	return &positionGraph{
-		solver:       s,
-		first:        first.attempt,
-		positions:    map[uint64]*position{},
-		withRun:      map[int]*position{},
-		workLeft:     workMax,
-		dropsStale:   dropsStale,
-		ignoresLinks: !s.exact && !slices.ContainsFunc(c.Goals, seesLinks),
+		solver:          s,
+		first:           first.attempt,
+		positions:       map[uint64]*position{},
+		cachedRuns:      map[int]*position{},
+		workLeft:        workMax,
+		dropsStaleVotes: dropsStale,
+		ignoresLinks:    !s.neverMerges && !slices.ContainsFunc(c.Goals, seesLinks),
 	}, nil
 }
 
-// needsThePast reports whether a goal that is still open is about the past. A decided goal is never looked at again.
-func needsThePast(a *challenge.Attempt) bool {
-	return slices.ContainsFunc(a.Goals, func(goal challenge.Goal) bool { return !goal.Decided && isAboutThePast(goal.Reach) })
+// needsHistory reports whether a goal that is still open is about the past. A decided goal is never looked at again.
+func needsHistory(a *challenge.Attempt) bool {
+	return slices.ContainsFunc(a.Goals, func(goal challenge.Goal) bool { return !goal.Decided && isAboutHistory(goal.Reach) })
 }
 
-// isAboutThePast reports whether a goal depends on the checker or on requests, and not only on the nodes' state.
-func isAboutThePast(goal script.Reach) bool {
+// isAboutHistory reports whether a goal depends on the checker or on requests, and not only on the nodes' state.
+func isAboutHistory(goal script.Reach) bool {
 	return goal.Condition.AboutRecovery() || goal.Condition.Mentions(
 		"safe", "violated", "mistakes", "split-votes", "applied-in-doubt", "waiting", "outcome", "answer",
 	)
@@ -139,7 +139,7 @@ func (g *positionGraph) play(moves []string) ([]*position, error) {
 		if err != nil {
 			return nil, err
 		}
-		run.isUnobserved = !needsThePast(attempt)
+		run.skipsChecker = !needsHistory(attempt)
 		played = append(played, &position{attempt: attempt, run: run})
 	}
 	return played, nil
@@ -199,14 +199,14 @@ func (g *positionGraph) expand(p *position, isLastMove bool) error {
 	p.isTried, p.isExpanded = true, !isLastMove
 	from := g.runAt(p)
 	for _, move := range p.attempt.Moves(from) {
-		if !g.deliversAll && isSilentDrop(from.Cluster(), move) {
+		if !g.inFlightMatters && isSilentDrop(from.Cluster(), move) {
 			continue
 		}
 		setsLinks := g.onlySetsLinks(p, move)
 		if setsLinks && isLastMove { // It can't meet a goal.
 			continue
 		}
-		if known := p.relinked[move.Text]; setsLinks && known != nil {
+		if known := p.afterLinkMove[move.Text]; setsLinks && known != nil {
 			p.next = append(p.next, known)
 			continue
 		}
@@ -244,12 +244,12 @@ func (g *positionGraph) onlySetsLinks(p *position, move challenge.Move) bool {
 
 // shareLinkMove notes where a move that only sets the links leads, for p and for the position after it.
 func (p *position) shareLinkMove(move challenge.Move, after *position) {
-	if p.relinked == nil {
-		p.relinked = map[string]*position{}
+	if p.afterLinkMove == nil {
+		p.afterLinkMove = map[string]*position{}
 	}
-	p.relinked[move.Text] = after
-	if after.relinked == nil {
-		after.relinked = p.relinked
+	p.afterLinkMove[move.Text] = after
+	if after.afterLinkMove == nil {
+		after.afterLinkMove = p.afterLinkMove
 	}
 }
 
@@ -260,11 +260,11 @@ func workOfMoves(before, after *challenge.Attempt, run *moveRun) int {
 
 // positionAfter returns the position to which a move has led, and adds it to the graph if it is new.
 func (g *positionGraph) positionAfter(before *position, attempt *challenge.Attempt, run *moveRun) *position {
-	if g.dropsStale {
+	if g.dropsStaleVotes {
 		dropStaleVotes(run)
 	}
 	g.workLeft -= digestWork
-	run.isUnobserved = !needsThePast(attempt)
+	run.skipsChecker = !needsHistory(attempt)
 	digest := g.digest(run, attempt)
 	if g.positions[digest] == nil {
 		g.positions[digest] = &position{attempt: attempt, before: before, events: run.events}
@@ -292,11 +292,11 @@ func (g *positionGraph) runAt(p *position) *moveRun {
 	}
 	p.run = g.runAt(p.before).clone()
 	p.run.redo(p.events...)
-	p.run.isUnobserved = !needsThePast(p.attempt)
+	p.run.skipsChecker = !needsHistory(p.attempt)
 	g.workLeft -= cloneWork + len(p.events)
-	if last := g.withRun[p.attempt.Count]; last != nil {
+	if last := g.cachedRuns[p.attempt.Count]; last != nil {
 		last.run = nil
 	}
-	g.withRun[p.attempt.Count] = p
+	g.cachedRuns[p.attempt.Count] = p
 	return p.run
 }

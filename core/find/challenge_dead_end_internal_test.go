@@ -90,8 +90,8 @@ func TestAGoalAboutRecoveryIsSearchedWithDropsAndTheChecker(t *testing.T) {
 	require.NoError(t, err)
 	g, err := newPositionGraph(c, 1)
 	require.NoError(t, err)
-	require.True(t, g.deliversAll)
-	require.False(t, g.start.isUnobserved)
+	require.True(t, g.inFlightMatters)
+	require.False(t, g.start.skipsChecker)
 }
 
 // After these moves, most of the budget is left, so the proof needs the most work.

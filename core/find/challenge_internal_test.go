@@ -26,7 +26,7 @@ func TestEqualStatesOfAChallengeHaveEqualSuccessors(t *testing.T) {
 		require.NoError(t, err, name)
 		s, first, err := newSolver(c)
 		require.NoError(t, err, name)
-		require.False(t, s.exact, name)
+		require.False(t, s.neverMerges, name)
 		successors, merged := map[uint64][]uint64{}, 0
 		for queue := []*moveState{first}; len(queue) > 0 && merged < 20; queue = queue[1:] {
 			next := s.expand(s.start.clone(), queue[0])
@@ -57,7 +57,7 @@ func TestOnlyTheSubjectsOfAGoalKeepStatesApart(t *testing.T) {
 		require.NoError(t, err, goal)
 		s, _, err := newSolver(c)
 		require.NoError(t, err, goal)
-		require.Equal(t, exact, s.exact, goal)
+		require.Equal(t, exact, s.neverMerges, goal)
 	}
 }
 
@@ -81,6 +81,6 @@ func TestOnlyListedMovesLetStatesMerge(t *testing.T) {
 		require.NoError(t, err, moves)
 		s, _, err := newSolver(c)
 		require.NoError(t, err, moves)
-		require.Equal(t, exact, s.exact, moves)
+		require.Equal(t, exact, s.neverMerges, moves)
 	}
 }

@@ -16,12 +16,12 @@ import (
 type solver struct {
 	start   *moveRun
 	workers int
-	// exact is true if the challenge depends on something that Cluster.Digest leaves out: timers, counters, copies of disks, or the
+	// neverMerges is true if the challenge depends on something that Cluster.Digest leaves out: timers, counters, copies of disks, or the
 	// random choices of links. Then no two states count as equal.
-	exact bool
-	// deliversAll is true if a move delivers messages that the player did not choose. Then their order matters, and dropping
+	neverMerges bool
+	// inFlightMatters is true if a move delivers messages that the player did not choose. Then their order matters, and dropping
 	// a message differs from never delivering it.
-	deliversAll bool
+	inFlightMatters bool
 }
 
 // newSolver returns the solver of a challenge, and the state at its start.
@@ -30,19 +30,19 @@ func newSolver(c *challenge.Challenge) (*solver, *moveState, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	s := &solver{start: &moveRun{run: hashedRun{Run: run, seenFacts: map[uint64]struct{}{}, withoutLimits: true}}}
+	s := &solver{start: &moveRun{run: hashedRun{Run: run, seenFacts: map[uint64]struct{}{}, ignoresEventCounts: true}}}
 	first, err := c.Start(s.start)
 	if err != nil {
 		return nil, nil, err
 	}
 	moves := c.AllowedActions()
-	s.exact = !s.start.isCoveredByDigest() || !areCoveredByDigest(moves, s.start)
-	s.deliversAll = slices.ContainsFunc(moves, deliversUnchosen)
+	s.neverMerges = !s.start.isCoveredByDigest() || !areCoveredByDigest(moves, s.start)
+	s.inFlightMatters = slices.ContainsFunc(moves, deliversUnchosen)
 	for _, goal := range c.Goals {
-		s.exact = s.exact || goal.Condition.Mentions("time", "events", "split-votes", "mistakes", "applied-in-doubt")
-		s.deliversAll = s.deliversAll || goal.Condition.Mentions("in-flight", "events")
+		s.neverMerges = s.neverMerges || goal.Condition.Mentions("time", "events", "split-votes", "mistakes", "applied-in-doubt")
+		s.inFlightMatters = s.inFlightMatters || goal.Condition.Mentions("in-flight", "events")
 		if goal.Condition.AboutRecovery() { // Its quiet phases run the timers, and deliver the messages that are left.
-			s.exact, s.deliversAll = true, true
+			s.neverMerges, s.inFlightMatters = true, true
 		}
 	}
 	return s, &moveState{attempt: first, digest: s.digest(s.start, first)}, nil
@@ -121,7 +121,7 @@ func isRandom(l core.Link) bool { return l.Loss > 0 || l.Duplicate > 0 }
 
 // digest returns a hash of everything that decides which moves are possible and which goals they meet.
 func (s *solver) digest(r *moveRun, a *challenge.Attempt) uint64 {
-	if s.exact {
+	if s.neverMerges {
 		return uint64(raftstate.Hash(0).AddValue(a.Texts()))
 	}
 	h := r.digest().AddValue(a.Uses())
@@ -131,7 +131,7 @@ func (s *solver) digest(r *moveRun, a *challenge.Attempt) uint64 {
 	for _, n := range r.Cluster().Nodes() {
 		h = h.AddValue(n.DownReason())
 	}
-	if s.deliversAll {
+	if s.inFlightMatters {
 		for _, m := range r.Cluster().InFlight() {
 			h = h.AddValue(m.Raft)
 		}
@@ -144,14 +144,14 @@ type moveRun struct {
 	run      hashedRun
 	events   []core.Event   // since it was cloned
 	requests raftstate.Hash // the requests and their results in order, on which linearizability depends
-	// isUnobserved is true if the checker sees no further events, and the digest covers only the cluster. That is faster
+	// skipsChecker is true if the checker sees no further events, and the digest covers only the cluster. That is faster
 	// and merges more states, but is only right for goals that look at nothing else.
-	isUnobserved bool
+	skipsChecker bool
 }
 
 // digest returns a hash of the cluster and, unless the run is unobserved, of its past.
 func (r *moveRun) digest() raftstate.Hash {
-	if r.isUnobserved {
+	if r.skipsChecker {
 		return raftstate.Hash(r.Cluster().Digest())
 	}
 	h := r.requests.AddUint(r.run.digest())
@@ -164,9 +164,9 @@ func (r *moveRun) digest() raftstate.Hash {
 }
 
 func (r *moveRun) clone() *moveRun {
-	if r.isUnobserved {
+	if r.skipsChecker {
 		run := &Run{Cluster: cloneCluster(r.Cluster()), Checker: r.run.Checker}
-		return &moveRun{run: hashedRun{Run: run}, isUnobserved: true}
+		return &moveRun{run: hashedRun{Run: run}, skipsChecker: true}
 	}
 	copied := &moveRun{run: r.run, requests: r.requests}
 	copied.run.Run, copied.run.seenFacts = r.run.clone(), maps.Clone(r.run.seenFacts)
@@ -196,7 +196,7 @@ func (r *moveRun) Cluster() *core.Cluster { return r.run.Cluster }
 func (r *moveRun) Observer() core.Observer { return r.run.Checker }
 
 func (r *moveRun) Do(e core.Event) (core.Effects, error) {
-	if r.isUnobserved {
+	if r.skipsChecker {
 		effects, err := r.Cluster().Do(e)
 		if err == nil {
 			r.events = append(r.events, e)

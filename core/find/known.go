@@ -33,20 +33,20 @@ func (r Result) KnownFaults() []KnownFault {
 	return list
 }
 
-// isPair reports whether the cluster has two nodes. Then the default options and a single change are enough for
+// hasTwoNodes reports whether the cluster has two nodes. Then the default options and a single change are enough for
 // knownfault.RemovedLeader.
-func (w World) isPair() bool { return w.Nodes == 2 }
+func (w World) hasTwoNodes() bool { return w.Nodes == 2 }
 
 // hasChosenCluster reports whether the user has chosen the start, the options or two nodes, and so wants to
 // know everything that can go wrong with those.
-func (w World) hasChosenCluster() bool { return !w.hasDefaultOptions() || w.isPair() }
+func (w World) hasChosenCluster() bool { return !w.hasDefaultOptions() || w.hasTwoNodes() }
 
 // skipsKnownFaults reports whether a search of this world passes over the library's known faults.
 func (w World) skipsKnownFaults() bool { return w.SkipKnownFaults && !w.hasChosenCluster() }
 
-// skipsDeadEnd reports whether to ignore a run that is stuck because of a known fault, even in a cluster that the user chose. The search
+// skipsStuckRun reports whether to ignore a run that is stuck because of a known fault, even in a cluster that the user chose. The search
 // causes these faults itself, with ordinary membership changes, so they count only if the cluster was stuck from the start.
-func (w World) skipsDeadEnd(r *Run) bool {
+func (w World) skipsStuckRun(r *Run) bool {
 	if !w.SkipKnownFaults || r.stuck().Fault == "" {
 		return false
 	}
@@ -79,11 +79,11 @@ func (w World) seekKnownFault(seed uint64, c *core.Cluster, next generator) gene
 	}
 }
 
-// metFault returns the first known fault that has made the run fail, or "".
-func (r *Run) metFault() knownfault.Fault { return r.faults.Met(r.latest()) }
+// firstKnownFault returns the first known fault that has made the run fail, or "".
+func (r *Run) firstKnownFault() knownfault.Fault { return r.knownFaults.Met(r.latest()) }
 
 // knownFault is like metFault, but returns "" if the latest event has brought a failure that no fault explains.
 // It also returns the fault at which a goal has found the run stuck.
 func (r *Run) knownFault() knownfault.Fault {
-	return cmp.Or(r.faults.Cause(r.latest()), knownfault.Fault(r.stuck().Fault))
+	return cmp.Or(r.knownFaults.Cause(r.latest()), knownfault.Fault(r.stuck().Fault))
 }

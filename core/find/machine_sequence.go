@@ -53,8 +53,8 @@ func (l *workload) sequenceEvents(seed uint64) []core.Event {
 	for len(requests) < sequenceRequests {
 		requests = append(requests, drawPhase(l.world.Requests, below)...)
 	}
-	clear(l.latest[:])
-	events := slices.Clone(l.first)
+	clear(l.lastRequests[:])
+	events := slices.Clone(l.setupEvents)
 	for turn, request := range requests[:sequenceRequests] {
 		events = append(events, l.eventFor(turn, request))
 	}

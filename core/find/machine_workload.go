@@ -24,7 +24,7 @@ const (
 // the machine has passed.
 func (w World) exerciseMachine(t T, c script.Condition, searched Result) (passed bool) {
 	t.Helper()
-	mix := workload{world: w, goal: machineFaultIn(c), takesSnapshots: searched.Coverage[effectKey(core.SnapshotTaken{})] > 0}
+	mix := workload{world: w, goal: machineBugGoal(c), takesSnapshots: searched.Coverage[effectKey(core.SnapshotTaken{})] > 0}
 	if err := mix.check(t, c); err != nil {
 		t.Errorf("%v", err)
 		return false
@@ -41,9 +41,9 @@ func (w World) exerciseMachine(t T, c script.Condition, searched Result) (passed
 	return true
 }
 
-// machineFaultIn returns the goal that a single node's machine has a fault that the condition covers. The condition's other
+// machineBugGoal returns the goal that a single node's machine has a fault that the condition covers. The condition's other
 // alternatives, such as "S1.commit > 100", are about the world's own cluster.
-func machineFaultIn(c script.Condition) Goal {
+func machineBugGoal(c script.Condition) Goal {
 	alternatives := condition.Condition(c).Alternatives()
 	return func(r *Run) bool {
 		return bugKindOf(r) != (bugKind{}) && slices.ContainsFunc(alternatives, func(a condition.Condition) bool {
@@ -59,12 +59,12 @@ type workload struct {
 	goal           Goal
 	takesSnapshots bool // the world's nodes do, so the machine must be able to
 
-	first    []core.Event // what comes before the requests
-	run      *Run
-	inputs   []machine.Input
-	requests int
-	latest   [3]string // each session's latest request, with World.Retries
-	reached  bool
+	setupEvents  []core.Event // what comes before the requests
+	run          *Run
+	inputs       []machine.Input
+	requests     int
+	lastRequests [3]string // each session's latest request, with World.Retries
+	reached      bool
 }
 
 // check plays the workload, and returns an error with a script if the machine has a bug.
@@ -72,7 +72,7 @@ func (l *workload) check(t T, c script.Condition) error {
 	t.Helper()
 	switch err := l.play(); {
 	case l.reached || machineFailure(err) != nil:
-		text := inputScript(t.Context(), l.world.machine(), l.inputs, l.goal, c)
+		text := shrinkInputs(t.Context(), l.world.machine(), l.inputs, l.goal, c)
 		if text == "" { // The bug depends on chance.
 			text = singleNodeScript(l.inputs) + scriptEnd(machineBug{reason: describeFailure(l.run)}, c)
 		}
@@ -103,7 +103,7 @@ func (l *workload) play() error {
 		return err
 	}
 	const turnsPerRequestMax = 5 // ends a workload that hardly ever writes
-	l.first = first
+	l.setupEvents = first
 	planned, turns := first, len(first)+mixRequests*turnsPerRequestMax
 	if l.sequence != nil {
 		planned, turns = l.sequence, len(l.sequence)
@@ -134,8 +134,8 @@ func (l *workload) firstEvents() ([]core.Event, error) {
 	clients := begun.Cluster.Clients()
 	for _, input := range begun.machine.Inputs() {
 		s, _ := session.Cut(input.Text)
-		startsOver := slices.ContainsFunc(clients, func(c *core.Client) bool { return c.ID().String() == s.Client })
-		if !input.Read && !startsOver {
+		isFromClient := slices.ContainsFunc(clients, func(c *core.Client) bool { return c.ID().String() == s.Client })
+		if !input.Read && !isFromClient {
 			events = append(events, core.Propose{Node: 1, Request: input.Text})
 		}
 	}
@@ -168,13 +168,13 @@ func (l *workload) eventFor(turn int, request string) core.Event {
 	}
 	if l.world.Retries {
 		const retryOneIn = 10
-		client := turn % len(l.latest)
-		if turn%retryOneIn == 0 && l.latest[client] != "" {
-			return core.Propose{Node: 1, Request: l.latest[client]}
+		client := turn % len(l.lastRequests)
+		if turn%retryOneIn == 0 && l.lastRequests[client] != "" {
+			return core.Propose{Node: 1, Request: l.lastRequests[client]}
 		}
-		previous, _ := session.Cut(l.latest[client])
+		previous, _ := session.Cut(l.lastRequests[client])
 		request = session.ID{Client: fmt.Sprint("u", client+1), Sequence: previous.Sequence + 1}.Request(request)
-		l.latest[client] = request
+		l.lastRequests[client] = request
 	}
 	l.requests++
 	return core.Propose{Node: 1, Request: request}

@@ -122,7 +122,7 @@ func (w World) reportFound(t T, found Found, c script.Condition, failures *faile
 	t.Helper()
 	failure, failed := failures.of(w, found)
 	if failed {
-		if text := inputScript(t.Context(), w.machine(), failure.inputs, When(c), c); text != "" {
+		if text := shrinkInputs(t.Context(), w.machine(), failure.inputs, When(c), c); text != "" {
 			t.Errorf("%v in run %d. Requests from that run show a bug of the state machine on a single node:\n\n%s", c, found.Seed, text)
 			return
 		}
@@ -208,7 +208,7 @@ func NeverAgain(t T, w World, text string) {
 		return
 	}
 	w.Requests = nil // the model must know the script's requests, whatever the search sends
-	r, reached, err := reach(w.machine(), file, watched.goal(), triesFinal)
+	r, reached, err := playUntilGoal(w.machine(), file, watched.goal(), triesFinal)
 	switch {
 	case reached:
 		failure := cmp.Or(describeFailure(r), r.stuck().Reason) + onNewLines(panicStack(r))
@@ -241,7 +241,7 @@ func (w World) logRejection(t T, file *script.File, r *Run) {
 	if w.Machine == nil && file.Config.Machine == core.MachineKV {
 		// Only a run with World.Machine records the responses, so play the script again with the store in that role.
 		w.Machine, hint = func() fsm.StateMachine { return fsm.NewKV() }, "; World.Machine is not set"
-		r, _, _ = reach(w.machine(), file, func(*Run) bool { return false }, 1)
+		r, _, _ = playUntilGoal(w.machine(), file, func(*Run) bool { return false }, 1)
 	}
 	if r != nil && r.machine.CheckAccepted() != nil {
 		t.Logf("note: %v%s", r.machine.CheckAccepted(), hint)

@@ -222,7 +222,7 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 		}
 		if skips {
 			known = r.knownFault()
-		} else if s.World.skipsDeadEnd(r) {
+		} else if s.World.skipsStuckRun(r) {
 			known = knownfault.Fault(r.stuck().Fault)
 		}
 		if known != "" {
@@ -250,7 +250,7 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 		checkGoals(last, false)
 	}
 	if known == "" && slices.Contains(waits, true) {
-		last.provokeRecovery(uint64(seed))
+		last.addFinalFaults(uint64(seed))
 		checkGoals(last, true)
 	}
 	o.coverage = covered.coverage()

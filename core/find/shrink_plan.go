@@ -24,9 +24,9 @@ type step struct {
 	event   core.Event
 	message messageRef // the message that the event is about; zero for other events
 
-	// ahead and causes hold indexes of steps, which are valid for the plan as it was last replayed.
-	ahead  []int // the steps that sent the matching messages that are in flight before this step's message
-	causes []int // the steps that enable this one; it becomes impossible if all of them are removed
+	// earlierSenders and causes hold indexes of steps, which are valid for the plan as it was last replayed.
+	earlierSenders []int // the steps that sent the matching messages that are in flight before this step's message
+	causes         []int // the steps that enable this one; it becomes impossible if all of them are removed
 }
 
 // messageRef identifies a message in flight without its id.
@@ -39,7 +39,7 @@ type messageRef struct {
 // newMessageRef returns the reference to a message in flight, and the steps that sent the earlier messages with the
 // same sender, receiver and type. before is the number of events before the first step. The reference is
 // zero if there is no message with this id.
-func newMessageRef(c *core.Cluster, id core.MsgID, before int) (a messageRef, ahead []int) {
+func newMessageRef(c *core.Cluster, id core.MsgID, before int) (a messageRef, earlierSenders []int) {
 	m, err := c.Message(id)
 	if err != nil {
 		return messageRef{}, nil
@@ -50,11 +50,11 @@ func newMessageRef(c *core.Cluster, id core.MsgID, before int) (a messageRef, ah
 			break
 		}
 		if a.matches(other) {
-			ahead = append(ahead, other.Origin.Event-1-before)
+			earlierSenders = append(earlierSenders, other.Origin.Event-1-before)
 		}
 	}
-	a.nth = len(ahead)
-	return a, ahead
+	a.nth = len(earlierSenders)
+	return a, earlierSenders
 }
 
 func (a messageRef) matches(m *core.Message) bool {
@@ -131,7 +131,7 @@ func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 	t := newCauseTracker(r.Cluster.Events())
 	for e := range p.resolvedEvents(r.Cluster) {
 		next := step{event: e, causes: t.causes(r.Cluster, e)}
-		next.message, next.ahead = newMessageRef(r.Cluster, core.MessageOf(e), t.priorEvents)
+		next.message, next.earlierSenders = newMessageRef(r.Cluster, core.MessageOf(e), t.priorEvents)
 		err := r.do(e)
 		failsAsWanted := machineFailure(err) != nil && s.goal(r) // the goal can be a state machine's failure; see machine_failure.go
 		if err != nil && !failsAsWanted {
@@ -198,7 +198,7 @@ func (p plan) without(gone map[int]bool) plan {
 		if gone[i] {
 			continue
 		}
-		for _, sender := range s.ahead {
+		for _, sender := range s.earlierSenders {
 			if gone[sender] {
 				s.message.nth--
 			}

@@ -60,7 +60,7 @@ func TestPlayingRecordsTheCausesOfEachStep(t *testing.T) {
 
 func TestRemovingASenderMovesLaterMessagesUp(t *testing.T) {
 	p := planOf(core.Ready{Node: 1}, core.Ready{Node: 2}, core.Drop{})
-	p.steps[2].message.nth, p.steps[2].ahead = 3, []int{0, 0, 1}
+	p.steps[2].message.nth, p.steps[2].earlierSenders = 3, []int{0, 0, 1}
 	fewer := p.without(map[int]bool{0: true})
 	require.Equal(t, []core.Event{core.Ready{Node: 2}, core.Drop{}}, fewer.events())
 	require.Equal(t, 1, fewer.steps[1].message.nth)

@@ -19,7 +19,7 @@ func randomFault(c *core.Cluster, seed uint64) (core.Event, bool) {
 		if e := electionFault(n, nodes); e != nil && draw(7, 2) == 0 {
 			return e, true
 		}
-		if e := targetedFault(c, n, draw); e != nil {
+		if e := faultForNode(c, n, draw); e != nil {
 			return e, true
 		}
 	}
@@ -58,8 +58,8 @@ func firstDownNode(c *core.Cluster) core.NodeID {
 	return 0
 }
 
-// targetedFault returns a fault or an administrative event that suits the node's state, or nil.
-func targetedFault(c *core.Cluster, n *core.Node, draw func(stream, bound uint64) uint64) core.Event {
+// faultForNode returns a fault or an administrative event that suits the node's state, or nil.
+func faultForNode(c *core.Cluster, n *core.Node, draw func(stream, bound uint64) uint64) core.Event {
 	id := n.ID()
 	if !n.Up() {
 		return core.Restart{Node: id}

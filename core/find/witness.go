@@ -99,7 +99,7 @@ func (w World) replayEvents(found Found, goal Goal) (events []core.Event, last *
 		return r.Cluster.Events() < found.Events
 	})
 	if err == nil && goal != nil && last.waitsForRecovery(goal) {
-		events = append(events, last.provokeRecovery(found.Seed)...)
+		events = append(events, last.addFinalFaults(found.Seed)...)
 	}
 	return events, last, err
 }

@@ -41,7 +41,7 @@ func (w World) play(seed uint64, after func(*Run) bool) error {
 		next = withoutRepeatedRequests(next)
 	}
 	const refusalsMax = 1000 // in a row
-	for refusals := 0; refusals < refusalsMax && w.continues(r, extends); {
+	for refusals := 0; refusals < refusalsMax && w.hasEventsLeft(r, extends); {
 		e, ok := next(r)
 		if !ok {
 			return nil
@@ -50,7 +50,7 @@ func (w World) play(seed uint64, after func(*Run) bool) error {
 		if errors.Is(err, core.ErrLimit) {
 			return nil // for example, too many messages are waiting for a paused node
 		}
-		if err != nil && aimed && isOutdated(err) {
+		if err != nil && aimed && isStaleEvent(err) {
 			refusals++
 			continue
 		}
@@ -66,9 +66,9 @@ func (w World) play(seed uint64, after func(*Run) bool) error {
 	return nil
 }
 
-// continues reports whether a run has events left. If extends is set, it gets more for as long as it reaches
+// hasEventsLeft reports whether a run has events left. If extends is set, it gets more for as long as it reaches
 // new situations, because bugs show in what follows them.
-func (w World) continues(r *Run, extends bool) bool {
+func (w World) hasEventsLeft(r *Run, extends bool) bool {
 	events := r.Cluster.Events()
 	if events < len(w.Begin)+w.Events {
 		return true
