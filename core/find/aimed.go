@@ -8,10 +8,11 @@ import (
 	"glassraft/core/find/internal/director"
 )
 
-// An aimed run takes its events from a director, which ignores the clocks. Only a world with Vary has such runs.
+// An aimed run takes its events from a director.Director, which ignores simulated time and injects faults at critical
+// moments. Only a world with Vary has such runs.
 
-// hasAimedRuns reports whether a director chooses the events of some runs. It brings its own faults and
-// ignores the clocks, so it would override the user's weather and surprises, and break any lease.
+// hasAimedRuns reports whether the world allows aimed runs. A director chooses its own faults, so it would override the
+// user's Weather and Surprises. It also ignores time, which would make lease-based reads unsafe.
 func (w World) hasAimedRuns() bool {
 	return w.varies("weather") && w.varies("surprises") && !w.hasLeaseReads()
 }
@@ -32,8 +33,8 @@ func (w World) hasLeaseReads() bool {
 	return inOptions || slices.ContainsFunc(w.Begin, setsLeases)
 }
 
-// isAimed reports whether a director chooses the events of the run with a seed. The other runs follow the
-// clocks, which timeouts, slow state machines and conditions about time need.
+// isAimed reports whether the run with this seed is aimed. The other runs are timed. They are needed to test timeouts,
+// slow state machines and conditions about time.
 func (w World) isAimed(seed uint64) bool { return w.isPickedForAiming(seed) && !w.hasSlowApply(seed) }
 
 func (w World) isPickedForAiming(seed uint64) bool {
@@ -44,12 +45,15 @@ func (w World) isPickedForAiming(seed uint64) bool {
 	return core.Draw(seed, drawAimed, 0, 0)%timedOneIn != 0
 }
 
-// holding returns what the run with a seed keeps back, if it is aimed.
+// holding returns what the director delays for a long time in the run with this seed. One in seven aimed runs delays
+// single messages of one type across writes, timeouts, membership changes and elections. Another one in seven delays
+// one node's asynchronous writes, its applies or the responses to them, while up to four leaders overwrite each other's
+// entries on that node.
 func (w World) holding(seed uint64) director.Holding {
 	if w.varyVersion() < 2 || w.isSimple(seed, simpleRunsFirst) || !w.isPickedForAiming(seed) {
 		return director.HoldsNothing
 	}
-	const oneIn = 7 // for each kind
+	const oneIn = 7
 	switch core.Draw(seed, drawHolding, 0, 0) % oneIn {
 	case 0:
 		return director.HoldsMessages
@@ -61,7 +65,8 @@ func (w World) holding(seed uint64) director.Holding {
 	return director.HoldsNothing
 }
 
-// aimedEvents returns the generator of the aimed run with a seed, whose first events are done.
+// aimedEvents returns the generator of the aimed run with this seed. c is the cluster after the run's initial events.
+// The director's membership changes affect one to four nodes, are simple or joint, and never remove the last voter.
 func (w World) aimedEvents(seed uint64, c *core.Cluster) generator {
 	d := director.New(director.Settings{
 		Seed:            core.Draw(seed, drawDirector, 0, 0),
@@ -72,7 +77,8 @@ func (w World) aimedEvents(seed uint64, c *core.Cluster) generator {
 		HealsLinks:      len(w.Begin) > 0,
 		Steady:          w.Steady,
 		AddsNodes:       w.varies("nodes"),
-		// The library has known faults with a single voter, which any removal from two nodes leaves.
+		// etcd/raft has known faults with a single voter. A two-node cluster can't avoid that case: any removal leaves
+		// one voter.
 		SingleVoter:  !w.hasDeliberateBug() && (w.mayProvokeKnownFaults() || w.hasTwoNodes()),
 		EmptyChanges: w.mayProvokeKnownFaults(),
 		Holding:      w.holding(seed),
@@ -80,8 +86,8 @@ func (w World) aimedEvents(seed uint64, c *core.Cluster) generator {
 	return func(r *Run) (core.Event, bool) { return d.Next(r.latest()) }
 }
 
-// isStaleEvent reports whether the cluster refused an event only because things have changed since a
-// director or a route planned it.
+// isStaleEvent reports whether the cluster refused an event only because its state has changed since a director or a
+// knownfault.Route planned the event.
 func isStaleEvent(err error) bool {
 	outdated := [...]error{
 		core.ErrNodeDown, core.ErrNodePaused, core.ErrDiskHangs, core.ErrNoSuchMessage,

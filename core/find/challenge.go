@@ -15,8 +15,8 @@ import (
 
 // ChallengeBounds limit a search for a challenge's solution.
 type ChallengeBounds struct {
-	Moves   int // the length of a sequence; 0 leaves that to the challenge's budget
-	States  int // the search stops soon after it has seen this many; 0 means three million, which take a few gigabytes
+	Moves   int // the maximum length of a sequence; 0 means that only the challenge's budget of moves limits it
+	States  int // stop soon after this many states; 0 means three million, which take a few gigabytes
 	Workers int // the highest number of cores to use; 0 means all
 }
 
@@ -24,9 +24,9 @@ type ChallengeBounds struct {
 type ChallengeSearch struct {
 	States int  // the number of distinct states, including the start
 	Depth  int  // every sequence of up to this many moves was tried
-	All    bool // the search is complete: there is no solution within the budget
-	Closed bool // in addition, more moves reach no new state, so no budget would be enough
-	// Solution is a shortest sequence of moves that meets the goals, or nil if none has up to Depth moves.
+	All    bool // the search is complete: there is no solution within the challenge's budget of moves
+	Closed bool // All is true, and further moves reach no new state, so a larger budget wouldn't help
+	// Solution is a shortest sequence of moves that meets the goals, or nil if there is none with up to Depth moves.
 	Solution []string
 	// Skipped is the error of the first move that failed, for example at the limit of events, or nil. The search can't look
 	// beyond such a move, so it is then never complete, and a shorter solution may exist.
@@ -35,12 +35,16 @@ type ChallengeSearch struct {
 
 const (
 	challengeStatesMax = 3_000_000
-	batchStates        = 256 // are expanded in parallel, between two checks of the bounds
+	batchStates        = 256 // the number of states that are expanded in parallel between two checks of the bounds
 )
 
-// Solve tries every sequence of a challenge's moves. Like Small.Explore, it is a breadth-first search that expands equal states
-// only once. It ends when it finds a solution, reaches a bound, or ctx is cancelled. progress is called after each depth, and may
-// be nil.
+// Solve tries every sequence of a challenge's moves. Like Small.Explore, it is a breadth-first search that expands
+// equal states only once. It ends when it finds a solution, reaches a bound, or ctx is cancelled. progress is called
+// after each depth, and may be nil.
+//
+// States are compared by a 64-bit hash that ignores timers, disk backups and random message loss. If a challenge
+// depends on any of these, as the condition "recovers" does, no two states count as equal, and the search is far
+// slower.
 func Solve(
 	ctx context.Context, c *challenge.Challenge, bounds ChallengeBounds, progress func(ChallengeSearch),
 ) (ChallengeSearch, error) {
@@ -118,14 +122,14 @@ func (s *solver) search(
 type moveState struct {
 	attempt *challenge.Attempt
 	before  *moveState   // nil at the start
-	events  []core.Event // those of the last move
+	events  []core.Event // the events of the move that led here
 	digest  uint64
 	err     error // why the last move failed; then nothing else is set
 }
 
 // expandAll returns the successors of some states, in a fixed order.
 func (s *solver) expandAll(ctx context.Context, states []*moveState) []*moveState {
-	// Cloning modifies the original, so each worker needs a start of its own.
+	// Cloning modifies the original, so each worker needs its own copy of the starting run.
 	starts := make([]*moveRun, min(s.workers, len(states)))
 	for worker := range starts {
 		starts[worker] = s.start.clone()
@@ -155,7 +159,8 @@ func (s *solver) expand(run *moveRun, from *moveState) []*moveState {
 	return list
 }
 
-// isSilentDrop reports whether a move drops a message whose loss no node or client is told of.
+// isSilentDrop reports whether a move drops a message whose loss is not reported to any node or client. A search can
+// usually skip such a move, because it is equivalent to never delivering the message.
 func isSilentDrop(c *core.Cluster, move challenge.Move) bool {
 	do, _ := move.Action().(script.Do)
 	drop, drops := do.Event.(core.Drop)

@@ -13,7 +13,8 @@ import (
 	"glassraft/core/script"
 )
 
-// The work of a search for a losing move is counted in events, so that its answer is the same on every machine.
+// LosingMove limits its work instead of its time, so that its result is the same on every computer. Work is measured in
+// events. The other constants are the costs of cloning a run, hashing it and checking its recovery.
 const (
 	losingMoveWorkMax = 1_500_000 // enough for eleven moves with four choices each, if many of them lead to equal positions
 	cloneWork         = 3
@@ -24,11 +25,14 @@ const (
 // errGaveUp ends a search that can't tell whether a position is solvable.
 var errGaveUp = errors.New("the search gave up")
 
-// LosingMove returns the number of the move after which a challenge's goals were out of reach, counted from 1. It has
-// then found a solution from the position before that move, and has tried every sequence of moves after it.
+// LosingMove returns the number of the move that made a challenge unsolvable, counted from 1. It names a move only if
+// it has found a solution from the position before the move, and has tried every sequence after the move that fits the
+// challenge's budget.
 //
-// It returns 0 if the goals are still in reach, if they never were, or if the answer takes more than workMax, which is
-// about a number of events; 0 means one and a half million. It returns an error if the moves can't be played.
+// It returns 0 if the challenge is still solvable, if it never was, or if the search needs more work than workMax. Work
+// is roughly the number of simulated events, and a check of "recovers" counts as 500. A workMax of 0 means 1.5 million.
+// LosingMove tries the challenge's own solution first, so a challenge that was shared without its solution can need
+// more work. It returns an error if the moves can't be played.
 func LosingMove(c *challenge.Challenge, moves []string, workMax int) (int, error) {
 	if c.Quiz != nil || c.IsImpossible() {
 		return 0, nil
@@ -57,33 +61,36 @@ func LosingMove(c *challenge.Challenge, moves []string, workMax int) (int, error
 	return 0, nil
 }
 
-// positionGraph holds the positions of a challenge that a search has seen, and the moves between them. The searches
-// from all of the player's positions share it, so no position is expanded twice.
+// positionGraph holds the positions of a challenge that a search has seen, and the moves between them. LosingMove
+// searches from each position that the player went through. These searches share the graph, so no position is expanded
+// twice.
 type positionGraph struct {
 	*solver
 	first      *challenge.Attempt
 	positions  map[uint64]*position // by digest
-	cachedRuns map[int]*position    // for each number of moves, the position whose run was needed last
+	cachedRuns map[int]*position    // for each number of moves, the position whose run runAt has cached
 	workLeft   int
-	// dropsStaleVotes is true if a message of an old term can never have an effect again; see dropStaleVotes.
+	// dropsStaleVotes is true if it is safe to call dropStaleVotes: a message from an old term can never matter again.
 	dropsStaleVotes bool
 	// ignoresLinks is true if no goal can tell two positions apart that differ only in their cut links.
 	ignoresLinks bool
 }
 
-// position is a state of a challenge. Most hold only the events that lead to them, since a run takes far more memory.
+// position is a state of a challenge. Most positions store only the events that lead to them, because a run takes far
+// more memory.
 type position struct {
 	attempt *challenge.Attempt
 	run     *moveRun  // never nil if before is nil
-	before  *position // nil for a position of the player
+	before  *position // the predecessor; nil for a position that the player went through
 	events  []core.Event
 
 	isTried    bool        // its moves were tried, so wins is known
 	wins       bool        // one of its moves meets the goals
-	isExpanded bool        // next is known, too
-	next       []*position // the positions after its moves, except those that break a goal
-	// afterLinkMove has the position after each move that sets all links, by its text. Positions that differ only in their
-	// links share it, because such a move takes them all to the same position.
+	isExpanded bool        // its successors were computed too, so next is known
+	next       []*position // the successors, except those that violate a goal
+	// afterLinkMove maps the text of a move that resets all links (a partition or a full heal) to the resulting
+	// position. Positions that differ only in their cut links share this map, because such a move takes them all to the
+	// same position.
 	afterLinkMove map[string]*position
 }
 
@@ -111,7 +118,7 @@ func newPositionGraph(c *challenge.Challenge, workMax int) (*positionGraph, erro
 	}, nil
 }
 
-// needsHistory reports whether a goal that is still open is about the past. A decided goal is never looked at again.
+// needsHistory reports whether an undecided goal depends on the run's history. Decided goals are not evaluated again.
 func needsHistory(a *challenge.Attempt) bool {
 	return slices.ContainsFunc(a.Goals, func(goal challenge.Goal) bool { return !goal.Decided && isAboutHistory(goal.Reach) })
 }
@@ -123,7 +130,8 @@ func isAboutHistory(goal script.Reach) bool {
 	)
 }
 
-// mayLowerTerm reports whether a move can take a node back to an earlier term. A node that is down stays so without it.
+// mayLowerTerm reports whether a move can take a node back to an earlier term. That requires a restart, because a node
+// that has lost its term stays down until then.
 func mayLowerTerm(move script.Action) bool {
 	do, _ := move.(script.Do)
 	_, restarts := do.Event.(core.Restart)
@@ -145,7 +153,7 @@ func (g *positionGraph) play(moves []string) ([]*position, error) {
 	return played, nil
 }
 
-// isSolvable reports whether at most movesLeft moves lead from a position of the player to the goals.
+// isSolvable reports whether the goals can be met within movesLeft moves from one of the player's positions.
 func (g *positionGraph) isSolvable(from *position, movesLeft int) (bool, error) {
 	if verdict := from.attempt.Verdict(); verdict != challenge.Open {
 		return verdict == challenge.Solved, nil
@@ -172,13 +180,13 @@ func (g *positionGraph) isSolvable(from *position, movesLeft int) (bool, error) 
 	return false, nil
 }
 
-// followsSolution reports whether some rest of the challenge's own solution also works from a position of the player.
+// followsSolution reports whether some suffix of the challenge's own solution wins from one of the player's positions.
 // That is far cheaper than a search.
 func (g *positionGraph) followsSolution(from *position, movesLeft int) bool {
 	solution := from.attempt.Challenge.Solution
 	for length := min(len(solution), movesLeft); length > 0 && g.workLeft > 0; length-- {
 		run := from.run.clone()
-		attempt, _ := from.attempt.PlayAll(run, solution[len(solution)-length:]) // It stops at a move that doesn't fit.
+		attempt, _ := from.attempt.PlayAll(run, solution[len(solution)-length:]) // It stops at an illegal move.
 		g.workLeft -= workOfMoves(from.attempt, attempt, run)
 		if attempt.Verdict() == challenge.Solved {
 			return true
@@ -187,8 +195,9 @@ func (g *positionGraph) followsSolution(from *position, movesLeft int) bool {
 	return false
 }
 
-// expand tries the moves of a position, unless it has done so before. Most positions are reached with one move left,
-// and then it saves the time to hash their successors.
+// expand tries the moves of a position, unless it has done so before. If isLastMove is set, it only checks whether a
+// move wins, and doesn't hash or store the successors. That saves much time, because most positions are reached with
+// one move left.
 func (g *positionGraph) expand(p *position, isLastMove bool) error {
 	if p.isExpanded || p.isTried && isLastMove {
 		return nil
@@ -203,7 +212,7 @@ func (g *positionGraph) expand(p *position, isLastMove bool) error {
 			continue
 		}
 		setsLinks := g.onlySetsLinks(p, move)
-		if setsLinks && isLastMove { // It can't meet a goal.
+		if setsLinks && isLastMove { // Changing links alone can't meet a goal.
 			continue
 		}
 		if known := p.afterLinkMove[move.Text]; setsLinks && known != nil {
@@ -231,8 +240,8 @@ func (g *positionGraph) expand(p *position, isLastMove bool) error {
 	return nil
 }
 
-// onlySetsLinks reports whether a move replaces all cuts, and changes nothing else that matters. The first move doesn't
-// count, since it also finishes the work that the start has left.
+// onlySetsLinks reports whether a move resets all links, and changes nothing else that matters. This is never true of
+// the first move, which also finishes any work that the challenge's setup left pending.
 func (g *positionGraph) onlySetsLinks(p *position, move challenge.Move) bool {
 	do, _ := move.Action().(script.Do)
 	heal, heals := do.Event.(core.Heal)
@@ -242,7 +251,8 @@ func (g *positionGraph) onlySetsLinks(p *position, move challenge.Move) bool {
 	return setsAll && isUnlimited && g.ignoresLinks && p.attempt.Count > 0
 }
 
-// shareLinkMove notes where a move that only sets the links leads, for p and for the position after it.
+// shareLinkMove records the result of a move that only resets the links. The resulting position differs from p only in
+// its links, so it can share p's map.
 func (p *position) shareLinkMove(move challenge.Move, after *position) {
 	if p.afterLinkMove == nil {
 		p.afterLinkMove = map[string]*position{}
@@ -284,8 +294,8 @@ func dropStaleVotes(run *moveRun) {
 	}
 }
 
-// runAt returns the run of a position. A search expands siblings one after the other, so the runs on the way to the
-// last position are kept.
+// runAt returns the run of a position, and rebuilds it from its predecessor's run if necessary. It caches one run for
+// each number of moves. That works well because a search expands siblings one after the other.
 func (g *positionGraph) runAt(p *position) *moveRun {
 	if p.run != nil {
 		return p.run

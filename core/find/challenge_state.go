@@ -16,11 +16,11 @@ import (
 type solver struct {
 	start   *moveRun
 	workers int
-	// neverMerges is true if the challenge depends on something that Cluster.Digest leaves out: timers, counters, copies of disks, or the
-	// random choices of links. Then no two states count as equal.
+	// neverMerges is true if the challenge depends on something that Cluster.Digest ignores: timers, counters, disk
+	// backups, or links that lose or duplicate messages at random. Then no two states count as equal.
 	neverMerges bool
-	// inFlightMatters is true if a move delivers messages that the player did not choose. Then their order matters, and dropping
-	// a message differs from never delivering it.
+	// inFlightMatters is true if a move delivers messages that the player did not choose, or a goal depends on the
+	// messages in flight. Then their order matters, and dropping a message differs from never delivering it.
 	inFlightMatters bool
 }
 
@@ -41,15 +41,16 @@ func newSolver(c *challenge.Challenge) (*solver, *moveState, error) {
 	for _, goal := range c.Goals {
 		s.neverMerges = s.neverMerges || goal.Condition.Mentions("time", "events", "split-votes", "mistakes", "applied-in-doubt")
 		s.inFlightMatters = s.inFlightMatters || goal.Condition.Mentions("in-flight", "events")
-		if goal.Condition.AboutRecovery() { // Its quiet phases run the timers, and deliver the messages that are left.
+		if goal.Condition.AboutRecovery() { // The recovery check runs timers and delivers the remaining messages.
 			s.neverMerges, s.inFlightMatters = true, true
 		}
 	}
 	return s, &moveState{attempt: first, digest: s.digest(s.start, first)}, nil
 }
 
-// digestedKinds are the events whose outcome depends only on what Cluster.Digest covers. A challenge that allows any other
-// kind, such as a new one, is searched without merging states: that is slower, but misses nothing.
+// digestedKinds are the events whose outcome depends only on what Cluster.Digest covers. A challenge that allows any
+// other kind, including one that is added later, is searched without merging states. That is slower, but misses
+// nothing.
 var digestedKinds = []core.EventKind{
 	core.KindAddNodes, core.KindAddClients, core.KindSetTimeout, core.KindSetClock, core.KindSetDisk,
 	core.KindCampaign, core.KindPropose, core.KindRead, core.KindProposeConfChange, core.KindTransferLeader,
@@ -72,7 +73,7 @@ func (r *moveRun) isCoveredByDigest() bool {
 	return !hasRandomLinks && !slices.ContainsFunc(r.Cluster().Nodes(), checksQuorum)
 }
 
-// areCoveredByDigest reports whether the outcomes of some moves after a start depend only on what Cluster.Digest covers.
+// areCoveredByDigest reports whether the outcomes of the allowed moves depend only on what Cluster.Digest covers.
 func areCoveredByDigest(moves []script.Action, start *moveRun) bool {
 	isTransfer := func(e core.Event) bool { return e.Kind() == core.KindTransferLeader }
 	config := start.Cluster().Config()
@@ -119,7 +120,9 @@ func deliversUnchosen(move script.Action) bool {
 
 func isRandom(l core.Link) bool { return l.Loss > 0 || l.Duplicate > 0 }
 
-// digest returns a hash of everything that decides which moves are possible and which goals they meet.
+// digest returns a hash of everything that decides which moves are possible and which goals they meet: the nodes, the
+// messages in flight, the requests, the goals and the uses of limited moves. With neverMerges, it hashes the sequence
+// of moves instead.
 func (s *solver) digest(r *moveRun, a *challenge.Attempt) uint64 {
 	if s.neverMerges {
 		return uint64(raftstate.Hash(0).AddValue(a.Texts()))
@@ -142,14 +145,14 @@ func (s *solver) digest(r *moveRun, a *challenge.Attempt) uint64 {
 // moveRun is a challenge.Run that records its events.
 type moveRun struct {
 	run      hashedRun
-	events   []core.Event   // since it was cloned
-	requests raftstate.Hash // the requests and their results in order, on which linearizability depends
-	// skipsChecker is true if the checker sees no further events, and the digest covers only the cluster. That is faster
-	// and merges more states, but is only right for goals that look at nothing else.
+	events   []core.Event   // the events since the run was cloned
+	requests raftstate.Hash // a hash of the requests and their results in order, on which linearizability depends
+	// skipsChecker is true if further events bypass the checker, and the digest covers only the cluster. That is faster
+	// and merges more states, but is correct only if the goals depend on nothing but the cluster's current state.
 	skipsChecker bool
 }
 
-// digest returns a hash of the cluster and, unless the run is unobserved, of its past.
+// digest returns a hash of the cluster and, unless skipsChecker is set, of the run's history.
 func (r *moveRun) digest() raftstate.Hash {
 	if r.skipsChecker {
 		return raftstate.Hash(r.Cluster().Digest())
@@ -216,7 +219,7 @@ func (r *moveRun) Do(e core.Event) (core.Effects, error) {
 		case core.RequestDone:
 			r.requests = r.requests.AddValue(fx.Handle).AddValue(fx.Result.Outcome).AddValue(fx.Result.Response)
 		case core.EntriesAppended:
-			// The checker compares an entry with all that were ever written at its index, also with those that are gone.
+			// The checker compares an entry with every entry ever written at its index, including overwritten ones.
 			for _, entry := range fx.Entries {
 				content := raftstate.Hash(0).AddUint(entry.GetTerm()).AddBytes(entry.GetData())
 				r.run.addFact(tagWritten, entry.GetIndex(), uint64(content))

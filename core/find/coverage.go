@@ -25,8 +25,8 @@ func (c Coverage) Add(other Coverage) {
 	}
 }
 
-// categories groups Coverage's keys by their first word. The field all lists the possible features of a
-// category, or is nil if they are not known.
+// categories groups Coverage's keys by their first word. Each category's "all" field lists its possible features, or is
+// nil if they are not known.
 var categories = []struct {
 	word, plural string
 	all          []string

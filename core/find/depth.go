@@ -10,7 +10,8 @@ import (
 	"glassraft/fsm"
 )
 
-// A situation is something that a run must reach to test a part of Raft, or of a state machine.
+// A situation is a state or an event that a run must reach to test some part of Raft or of a state machine. The
+// situations table in depth_report.go describes each one.
 type situation uint8
 
 const (
@@ -40,7 +41,7 @@ const (
 type depth struct {
 	world         *World
 	reached       [situationCount]bool
-	lastReachedAt int // the number of events when the run last reached a situation for the first time
+	lastReachedAt int // the event count when the run last reached a new situation
 
 	events int        // the number of events so far
 	commit core.Index // the highest commit index of any node so far
@@ -52,7 +53,7 @@ type depth struct {
 	}
 }
 
-// newDepth returns the depth of a run whose first events are done.
+// newDepth returns the depth of a run after its initial events.
 func newDepth(w *World, c *core.Cluster) *depth {
 	d := &depth{world: w, events: c.Events()}
 	for _, n := range c.Nodes() {

@@ -11,8 +11,8 @@ import (
 	"glassraft/core/schedule"
 )
 
-// A need is something that a world must have for a situation to occur. It returns the setting that takes it
-// away, or "".
+// A need checks that a world meets one precondition of a situation. It returns the setting that prevents the situation,
+// or "" if the precondition is met.
 type need func(World) string
 
 // situations describes each situation. The keys appear in saved searches, so they must not change.
@@ -58,7 +58,7 @@ func (w World) lacksWeather(level schedule.Hostility) bool {
 	return !w.hasSurprises() && !slices.ContainsFunc(w.Weather, func(h schedule.Hostility) bool { return h >= level })
 }
 
-// lacksOption reports whether no run has an option, given a test for it.
+// lacksOption reports whether no run of the world can have options that satisfy has. name is the option that has tests.
 func (w World) lacksOption(name string, has func(core.Options) bool) bool {
 	return !w.varies(name) && !has(w.Config.Options) && !slices.ContainsFunc(w.Options, has)
 }
@@ -114,12 +114,12 @@ func needsVolatileMachine(w World) string {
 	return settingIf(w.lacksOption("durable-machine", func(o core.Options) bool { return !o.DurableMachine }), "durable-machine=true")
 }
 
-// These are Coverage's keys about depth. Obstacles are keys, too, so that merged results can name them
-// without their world.
+// These are Coverage's keys about depth. An obstacle is a setting that prevents a situation. Obstacles are stored as
+// keys so that a report on merged results can name them without having the World.
 const (
-	depthCounted   = "depth counted" // every run, except those that release 2 saved
+	depthCounted   = "depth counted" // counts every run, except those in searches that release 2 saved
 	depthPrefix    = "depth "        // followed by a situation's key
-	obstaclePrefix = "obstacle "     // followed by a situation's key and the setting that keeps runs from it
+	obstaclePrefix = "obstacle "     // followed by a situation's key and the setting that prevents it
 	depthUnaimed   = "depth unaimed" // the runs of a varied world whose settings rule out aimed runs
 )
 
@@ -143,9 +143,10 @@ func (d *depth) addTo(c Coverage) {
 	}
 }
 
-// Depth returns lines that say how deep the runs went: how many of them reached each of the situations in
-// which bugs tend to show, which never occurred, and which setting is in their way. It ends with a warning if
-// the runs tested next to nothing. It returns "" if there were no runs.
+// Depth reports how thorough the runs were. It lists situations in which bugs tend to appear, such as an overwritten
+// log, with the number of runs that reached each one. For a situation that never occurred, it names the setting that
+// prevents it, if there is one. It ends with a warning if the runs tested almost nothing. It returns "" if there were
+// no runs.
 func (c Coverage) Depth() string {
 	runs := c[depthCounted]
 	if runs == 0 {

@@ -1,9 +1,9 @@
-// Package find searches for runs in which something happens: two leaders, a lost write, a broken guarantee. It makes
-// each run that it finds as short as it can, and writes it as a script.
+// Package find searches simulated Raft clusters for a run in which something happens, such as two leaders, a lost write
+// or a safety violation. It shrinks the run to the events that matter, and prints it as a script that you can replay.
 //
 // Start with these names:
 //
-//   - [Usual] returns a [World], which says what the random runs are like.
+//   - [Usual] returns a [World], which configures the random runs.
 //   - [Never] fails a test if a condition ever holds in a world, and prints a short script that makes it hold.
 //   - [NeverAgain] turns that script into a regression test.
 //
@@ -16,110 +16,63 @@
 //		find.Never(t, world, 200, "not safe or any.panic != none")
 //	}
 //
-// Outside a test, [Search] does the random runs and [World.Shrink] shortens one of them. [Small.Explore] tries every order
-// of the events in a small world, and [Solve] every sequence of a challenge's moves. None of them reads files or the
-// clock: the results depend only on the settings, and are the same on every machine.
+// Outside a test, [Search] plays the random runs and [World.Shrink] shortens one of them. There are also two exhaustive
+// searches: [Small.Explore] tries every order of events in a small cluster, and [Solve] tries every sequence of moves
+// in a challenge (a puzzle; see package challenge). None of them reads files or the real clock, so the results depend
+// only on the settings, and are the same on every computer.
 //
-// To work on the package, read the files in this order:
+// # Terms
 //
-//   - world.go configures random runs, world_play.go plays one, run.go checks its goal, and search.go does many of them in
-//     parallel. run_condition.go makes a goal of a condition, and asks package recovery at the end of a run.
-//     vary.go draws each run's nodes and options, and validate.go checks all settings.
-//   - aimed.go takes the events of most runs from internal/director, and the timed files choose those of the runs that
-//     follow the clocks.
-//   - coverage.go and depth.go count what the runs exercised, depth_report.go says what they didn't and why, and gap.go
-//     which checks were off or undecided.
-//   - known.go decides whether a search passes over the library's known faults or seeks them, with internal/knownfault.
-//   - witness.go and shrink.go minimise a run by replaying it with fewer events. shrink_plan.go identifies messages in a
-//     way that survives that, shrink_failure.go keeps the failure the same, and the other shrink files have one strategy
-//     each. script.go turns the result into a script, and script_shorten.go combines its commands.
-//   - never.go does all this for a Go test, with never_watch.go for conditions that couldn't hold. core/internal/machine checks
-//     a user's state machine, and the machine files report what it finds.
-//   - explore.go and challenge.go are the exhaustive searches. explore_state.go and challenge_state.go decide which states
-//     are equal. challenge_dead_end.go finds the move with which a player lost a challenge.
+//   - A run is a sequence of events in a simulated cluster. A random run is determined by its world and its seed.
+//   - A condition is an expression in the script language, such as "leaders = 2". A [Goal] is a Go predicate that a
+//     search tries to make true. [When] converts a condition into a goal.
+//   - A known fault is a known bug in etcd/raft, listed in docs/library-faults.md. Other faults, such as crashes and
+//     partitions, are injected on purpose.
+//   - A break is a deliberate bug in a node's driver ([core.Break]). A driver can also switch off a [core.Rule].
+//   - The single-step checks compare each decision of a node with Raft's rules. Config.CheckSteps turns them on.
+//   - The recovery check tests on a copy of the cluster whether it would work again if the faults stopped. If it would
+//     not, the cluster is stuck. The conditions "recovers" and "recovery" use this check; see package recovery.
+//   - A session is a prefix with a client's name and a sequence number, by which a state machine recognises a retry.
+//   - A [Gap] is a check that was off or inconclusive in some runs.
 //
-// # Varied runs
-//
-// The first 15 runs have three nodes and the default options, because their scripts are the shortest. With a break, the first
-// 2,000 runs are like that, and none of them is aimed. The other runs derive these settings from their number:
-//
-//   - nodes: three to five: voters, learners, and spare nodes that a change adds later.
-//   - elections: prevote, checkquorum, step-down-on-removal.
-//   - storage: async-storage-writes, queue-responses, fresh-snapshots, durable-machine.
-//   - messages and windows: max-size-per-msg, max-committed-size-per-ready, inflight, inflight-bytes, max-uncommitted-size,
-//     disable-proposal-forwarding.
-//   - membership changes: of one to four nodes, simple or joint; none removes the last voter.
-//
-// A run goes on beyond its events while it reaches situations that are new to it.
-//
-// Two in seven aimed runs "hold" one thing back while several others happen, and few other faults occur meanwhile. Half of them
-// hold single messages of one type through writes, timeouts, changes and elections. The other half turn on async-storage-writes
-// and queue-responses, and hold one node's writes, applies or the responses to them while up to four leaders overwrite each
-// other's entries there.
-//
-// Lease-based reads depend on the clocks, so if any node has them, no run is aimed. With break= or without=, the search doesn't
-// turn on async-storage-writes or durable-machine. With your own state machine, it doesn't turn on durable-machine. If you choose
-// the cluster, it leaves out the options with known faults.
-//
-// A request without a session takes effect twice if the network duplicates it, whatever the library and the state machine do. So
-// the search drops such duplicates of the requests of -from and World.Requests, except with -plain.
-//
-// With asynchronous writes, the state machines are slow in some runs. Then snapshots arrive before older entries are applied,
-// which drivers often get wrong.
-//
-// # Gaps in the checks
-//
-// [Result.Gaps] and [Result.StepGaps] say which checks were off or undecided. Linearizability is undecided if the requests for
-// one key could have happened in too many orders to try them all.
-//
-// # Your own state machine
-//
-// After the 500 requests that [Never] sends to a single node, a machine with several Requests gets one sequence of 400 for each
-// run, and at least 100 sequences. These repeat a few requests at a time, so that things fill up, drain and expire, and they try a
-// snapshot after every 16th. Only the machine's violations and panics count there; a condition on value(KEY) is not checked.
-//
-// If snapshots differ in their bytes and the world has no State, the states are not compared. One check still runs, for a Restore
-// that keeps deleted data although no answer shows it; if your machine does that on purpose, set State. The check fails if all of
-// this holds, with the same bytes 200 times in a row:
-//
-//   - A new machine that restores a snapshot gives back exactly that snapshot.
-//   - A machine that is one request behind gives back a longer one.
-//   - If both it and the original machine then apply that request, their snapshots are equal.
-//
-// In a State, mind that fmt prints a map in the order of its keys, but a nested pointer as an address. [Small.Explore] only
-// compares the nodes' answers.
-//
-// The model is stepped through the requests in the order of the log, and a read must fit a moment between its call and its
-// return. No other orders are tried, so the result is never undecided. Partition and DescribeState are used if you set them.
-//
-// A note says in how many runs the model was skipped, wholly or in part. That happens in these cases:
-//
-//   - Machine is not set. State and Retries need it, too.
-//   - The machine is a *fsm.KV, which the built-in model judges. Wrap it in a struct to use your own.
-//   - A read goes through ReadIndex, and the machine has no Get, or Requests have no "get KEY". If both are missing, there is no
-//     note.
-//   - A request is retried without Retries, is not in Requests, or was given up by its client. The rest of that run is skipped.
-//
-// # Shrinking
-//
-// A shorter run must meet the condition, and fail in the same way as the run that was found: it breaks the same property or the
-// same rule of a step, it panics with the same message apart from the numbers, or it misses the same requirement of a recovery.
-// It never runs into a known fault unless the original did, nor does it break Linearizability merely by duplicating a request
-// without a session.
-//
-// If a failing run stays longer than 60 events, or 40 with break= or without=, find plays up to 400 other runs, and shrinks those
-// that fail in the same way soonest. It prints the shortest result. For a stuck cluster, it instead tries shorter and shorter
-// prefixes of this run and the next 200. In place of an aimed run that shows no failure, it shrinks an early run that follows the
-// clocks if one gets there, too. If the script still has more than 25 commands, find replaces whole stretches of them by
-// stabilize.
-//
-// # Searching a challenge
-//
-// States are compared by a 64-bit hash of the nodes, the messages in flight, the requests, the goals and the moves that are left.
-// That hash leaves out timers, backups and random losses. If a challenge depends on those, as the condition "recovers" does, no two states count
-// as equal, and the search is far slower.
-//
-// [LosingMove] names a move only if it has found a solution from before it, and has tried every sequence of moves after it,
-// within the budget. A check of "recovers" counts as 500 events of its work. It tries the challenge's solution first, so a shared
-// copy, which lacks that, can need more work.
+// docs/find.md and docs/library.md describe searches in more detail.
 package find
+
+// # Terms for contributors
+//
+//   - To play a run is to execute its events. A run's beginning is the events of World.Begin.
+//   - A varied world has World.Vary set, so its runs differ in their nodes and options. A plain world doesn't.
+//   - A timed run is driven by simulated time, with faults at random moments. An aimed run ignores time, and injects
+//     faults at critical moments, such as just after a vote. The manual calls these targeted faults.
+//   - Weather is the level of crashes and network faults in a timed run. A surprise is an extra random event in such a
+//     run, such as a membership change or a torn write.
+//   - To draw a value is to derive it pseudo-randomly from the run's seed, with core.Draw.
+//   - A situation is a state in which bugs tend to appear, such as an overwritten log. A run's depth is the set of
+//     situations that it has reached. In the exhaustive searches, depth has its usual meaning.
+//   - The machine is the state machine. Its inputs are the requests that it applied and the reads that it answered. To
+//     judge its answers is to check them against a Porcupine model.
+//   - An operation is a pending asynchronous write or apply.
+//   - A quiet phase is a period without faults that the recovery check simulates. There are two: one with all nodes,
+//     and one in which a minority stays unavailable.
+//   - A plan is the editable form of a run that the shrinker uses, and a step is one event of a plan. A run's symptom
+//     is the particular failure that shrinking must preserve.
+//   - A digest is a hash by which the exhaustive searches recognise equal states.
+//   - A saved search is a Result that the glassraft command has written to a file, to resume or merge it later. It
+//     identifies runs by their seeds, so later releases must be able to produce the same events from those seeds.
+//
+// # Reading order
+//
+//   - world.go configures random runs, world_play.go plays one, and search.go plays many in parallel. run.go holds a
+//     run's state, and run_condition.go evaluates conditions on it. vary.go draws each run's nodes and options, and
+//     validate.go checks all settings.
+//   - aimed.go sets up aimed runs, whose events come from internal/director. timed*.go choose the events of timed runs.
+//   - coverage.go and depth.go count what the runs exercised, and depth_report.go explains what they missed. gap.go
+//     reports the checks that were off or inconclusive.
+//   - known.go decides whether a search skips known faults or seeks them. internal/knownfault recognises them.
+//   - witness.go and shrink.go minimise a run by replaying it with fewer events. shrink_plan.go defines plans,
+//     shrink_failure.go defines symptoms, and the other shrink_*.go files implement individual strategies. script.go
+//     turns the result into a script, and script_shorten.go combines the script's commands.
+//   - never.go searches and shrinks for a Go test. never_watch.go detects conditions that could never have held.
+//   - machine_*.go test a user's state machine on a single node, and report the bugs that core/internal/machine finds.
+//   - explore.go and challenge.go are the exhaustive searches. explore_state.go and challenge_state.go decide which
+//     states are equal. challenge_dead_end.go finds the move with which a player lost a challenge.

@@ -17,13 +17,13 @@ import (
 // message is the same as a lost one.
 type Small struct {
 	Config core.Config
-	// Begin holds the first events of every run, to start from a given state. If it is empty, runs
-	// start with Nodes new nodes.
+	// Begin holds the first events of every run, to start from a given state. If it is empty, runs start with a new
+	// cluster whose size is Nodes.
 	Begin     []core.Event
 	Nodes     int // the number of nodes, which are all voters
 	Campaigns int // how many elections each node may begin
 	Proposals int // how many requests clients may send, to any leader
-	Crashes   int // how many crashes there may be, of any nodes; each node may restart at any time
+	Crashes   int // the total number of crashes; a crashed node may restart at any time
 	Machine   func() fsm.StateMachine
 }
 
@@ -34,9 +34,9 @@ type Explored struct {
 	All    bool // the search is complete: runs with more events reach no new state
 	// Witness is the shortest run that reaches the goal, or nil if no run does so within Depth events.
 	Witness *Witness
-	// Gap counts the states in which a check was off or undecided.
+	// Gap counts the states in which a check was off or inconclusive.
 	Gap Gap
-	// StepGap counts the states in which the checks of single steps were off or had ended; see Result.StepGaps.
+	// StepGap counts the states in which the single-step checks were off or had ended early; see Result.StepGaps.
 	StepGap Gap
 }
 
@@ -50,11 +50,13 @@ type searchNode struct {
 	event  core.Event
 }
 
-// Explore tries every order of the events that are possible in a small world, up to depthMax events after
-// those of Begin, or after the one that adds the nodes. It is a breadth-first search that expands equal
-// states only once. It ends as soon as a run reaches the goal, or when ctx is cancelled. progress is called
-// after each depth, and may be nil. It returns an error if a setting is invalid, and core.ErrLimit if there
-// are too many states to remember.
+// Explore tries every order of the possible events, up to depthMax events. The setup (Begin, or the event that adds the
+// nodes) doesn't count towards that limit. It is a breadth-first search that expands equal states only once. It ends as
+// soon as a run reaches the goal, or when ctx is cancelled. progress is called after each depth, and may be nil. It
+// returns an error if a setting is invalid, and core.ErrLimit if there are too many states to remember.
+//
+// If Machine is set, Explore only compares the answers that the nodes' state machines give. It doesn't do the
+// additional checks of a state machine that a World does.
 func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress func(Explored)) (Explored, error) {
 	if err := s.validate(goal, depthMax); err != nil {
 		return Explored{}, err
@@ -113,8 +115,8 @@ type transition struct {
 	event       core.Event
 	digest      uint64
 	reachesGoal bool
-	checks      string // the key of Coverage that says which checks the run had
-	steps       string // the same for the checks of single steps
+	checks      string // the result of checksKey
+	steps       string // the result of stepsKey
 }
 
 // expand adds the successors of the states in tree[from:to]. It returns the index of the first new state
@@ -178,7 +180,7 @@ func (x *explorer) successors(at int) []transition {
 			r, _ = x.replay(path)
 		}
 		if r.do(e) == nil {
-			r.recovery.isDue = true // A path can end in any state.
+			r.recovery.isDue = true // Any state can be the end of a run, so the recovery check applies.
 			reaches := x.goal(r.Run)
 			list = append(list, transition{e, r.digest(), reaches, checksKey(r.Run), stepsKey(r.Run)})
 		}
@@ -202,7 +204,7 @@ func (x *explorer) witness(at int) *Witness {
 	return &Witness{Config: x.Config, Events: events, Before: len(events), machine: x.machine(), shortest: true}
 }
 
-// machine returns the description of the state machine, which gets no checks of its own.
+// machine returns the description of the state machine, with the checks of package machine turned off.
 func (s Small) machine() *machine.Spec { return &machine.Spec{Create: s.Machine} }
 
 // initialEvents returns the events that lead to the root state.

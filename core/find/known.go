@@ -9,11 +9,11 @@ import (
 	"glassraft/core/recovery"
 )
 
-// KnownFault is one of the library's known faults, as a search has met it.
+// KnownFault is a known bug in etcd/raft that a search has run into.
 type KnownFault struct {
-	Name string // the heading of its section, such as "A vote for a log that is not on disk"
+	Name string // the heading of its section in the manual, such as "A vote for a log that is not on disk"
 	Link string // the path of that section in Glassraft's module
-	Runs int    // the number of runs that it ended
+	Runs int    // the number of runs that ended because of it
 }
 
 // String returns a clause such as "3 runs ended at a known fault of the library: ...".
@@ -21,8 +21,8 @@ func (f KnownFault) String() string {
 	return english.Count(f.Runs, "run") + " ended at a known fault of the library: " + f.Name + " (" + f.Link + ")"
 }
 
-// KnownFaults returns the known faults that the search passed over; see World.SkipKnownFaults. Report them
-// wherever you report that nothing was found.
+// KnownFaults returns the known faults that the search skipped; see World.SkipKnownFaults. Report them wherever you
+// report that nothing was found.
 func (r Result) KnownFaults() []KnownFault {
 	var list []KnownFault
 	for _, fault := range knownfault.All() {
@@ -33,19 +33,20 @@ func (r Result) KnownFaults() []KnownFault {
 	return list
 }
 
-// hasTwoNodes reports whether the cluster has two nodes. Then the default options and a single change are enough for
-// knownfault.RemovedLeader.
+// hasTwoNodes reports whether the cluster has two nodes. Such a cluster can hit knownfault.RemovedLeader with the
+// default options and a single membership change.
 func (w World) hasTwoNodes() bool { return w.Nodes == 2 }
 
-// hasChosenCluster reports whether the user has chosen the start, the options or two nodes, and so wants to
-// know everything that can go wrong with those.
+// hasChosenCluster reports whether the user has set Begin, set node options or asked for two nodes. Such a user is
+// testing their own setup, and wants to hear about the known faults that affect it.
 func (w World) hasChosenCluster() bool { return !w.hasDefaultOptions() || w.hasTwoNodes() }
 
-// skipsKnownFaults reports whether a search of this world passes over the library's known faults.
+// skipsKnownFaults reports whether a search of this world skips all known faults. See also skipsStuckRun.
 func (w World) skipsKnownFaults() bool { return w.SkipKnownFaults && !w.hasChosenCluster() }
 
-// skipsStuckRun reports whether to ignore a run that is stuck because of a known fault, even in a cluster that the user chose. The search
-// causes these faults itself, with ordinary membership changes, so they count only if the cluster was stuck from the start.
+// skipsStuckRun reports whether to ignore a run that is stuck because of a known fault. This applies even if
+// hasChosenCluster is true, because the search itself triggers these faults with ordinary membership changes. The
+// exception is a cluster that is already stuck after Begin.
 func (w World) skipsStuckRun(r *Run) bool {
 	if !w.SkipKnownFaults || r.stuck().Fault == "" {
 		return false
@@ -53,12 +54,14 @@ func (w World) skipsStuckRun(r *Run) bool {
 	return w.initial == nil || recovery.Check(w.initial.Cluster, w.initial.Checker).Outcome != recovery.Stuck
 }
 
-// mayProvokeKnownFaults reports whether the search may bring in by itself what a known fault needs. In a cluster
-// that the user has chosen, that would fail the search for something that the user doesn't do.
+// mayProvokeKnownFaults reports whether the search may add the options and events that trigger known faults. If the
+// user has chosen the cluster, known faults are reported, so the search would fail because of something that the user
+// never does.
 func (w World) mayProvokeKnownFaults() bool { return w.SeekKnownFaults || !w.hasChosenCluster() }
 
-// seekKnownFault returns a generator that follows a route in some runs, and then leaves the run to next. A route ends early if one of its
-// events is refused, or would change what the user has fixed. If it leads to a stuck cluster and a goal asks about that, the run ends with it.
+// seekKnownFault returns a generator that, for some seeds, first follows a route: a recipe that triggers a known fault.
+// After that, it takes events from next. It abandons the route if an event is refused or would change a setting that
+// the user has fixed. If the route leaves the cluster stuck and a goal depends on recovery, the run ends there.
 func (w World) seekKnownFault(seed uint64, c *core.Cluster, next generator) generator {
 	route := knownfault.DrawRoute(core.Draw(seed, drawKnownFault, 0, 0), c, w.varyVersion() > 1)
 	offeredAt := -1 // the cluster's event count when the route last offered an event
@@ -82,8 +85,9 @@ func (w World) seekKnownFault(seed uint64, c *core.Cluster, next generator) gene
 // firstKnownFault returns the first known fault that has made the run fail, or "".
 func (r *Run) firstKnownFault() knownfault.Fault { return r.knownFaults.Met(r.latest()) }
 
-// knownFault is like metFault, but returns "" if the latest event has brought a failure that no fault explains.
-// It also returns the fault at which a goal has found the run stuck.
+// knownFault returns the known fault that explains the run's failure, or "". Unlike firstKnownFault, it doesn't blame a
+// fault if the latest event also caused a failure that no known fault explains. It also covers a run that the recovery
+// check has found to be stuck.
 func (r *Run) knownFault() knownfault.Fault {
 	return cmp.Or(r.knownFaults.Cause(r.latest()), knownfault.Fault(r.stuck().Fault))
 }

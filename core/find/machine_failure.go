@@ -11,8 +11,8 @@ import (
 	"glassraft/core/script"
 )
 
-// If a state machine can't take a snapshot or restart from one, the engine refuses the event. That ends the
-// search with an error. The run up to that event can be shrunk like a run that reaches a goal.
+// If a state machine can't take a snapshot or restart from one, the cluster refuses the event, which ends the search
+// with an error. The run up to that event can be shrunk like a run that reaches a goal.
 
 // machineFailure returns the state machine's failure that err wraps, or nil.
 func machineFailure(err error) *core.MachineFailure {

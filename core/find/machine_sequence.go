@@ -9,16 +9,21 @@ import (
 	"glassraft/core/script"
 )
 
-// In an even mix, requests such as push and pop undo each other, so nothing fills up, drains or expires. An uneven sequence has
-// phases that each leave most requests out. This is known as swarm testing.
+// If requests are chosen uniformly (the "mix"), requests such as push and pop cancel out, so nothing fills up, drains
+// or expires. An uneven sequence instead consists of phases that typically repeat just a few of the requests. This is
+// known as swarm testing.
 
 const (
 	sequenceRequests = 400
 	sequencesMin     = 100
 )
 
-// checkSequences follows the mix. It tries uneven sequences, and plays those that look suspect on a node. It returns the checker
-// of a run that couldn't compare snapshots, or else the mix's.
+// checkSequences tests the state machine with count uneven sequences. l must have played the mix already. Each sequence
+// is first screened without a node, trying a snapshot after every 16th request. A sequence that looks suspicious is
+// then played on a node.
+//
+// The caller reports the gaps of the returned checker. It comes from a sequence whose snapshots couldn't be compared,
+// if there was one, and otherwise from the mix.
 func (l *workload) checkSequences(t T, c script.Condition, count int) (*machine.Checker, error) {
 	t.Helper()
 	checker := l.run.machine
@@ -61,7 +66,7 @@ func (l *workload) sequenceEvents(seed uint64) []core.Event {
 	return events
 }
 
-// drawPhase returns the requests of one phase. below returns a random number.
+// drawPhase returns the requests of one phase. below(n) returns a random number less than n.
 func drawPhase(all []string, below func(int) int) (phase []string) {
 	pool, takesTurns := all, false
 	switch below(4) {

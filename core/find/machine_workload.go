@@ -12,16 +12,17 @@ import (
 	"glassraft/core/script"
 )
 
-// The runs of a search spend their events on faults, and apply only a handful of requests each. A state machine's bug may need
-// hundreds, so Never also plays the world's workload on a single node, without faults.
+// The runs of a search spend their events on faults, and apply only a handful of requests each. A bug in a state
+// machine may need hundreds, so Never also sends the world's requests to a single node, without faults. It first sends
+// the "mix", in which requests are chosen uniformly, and then the uneven sequences of machine_sequence.go.
 
 const (
-	mixRequests  = 500 // Retries and reads come on top.
+	mixRequests  = 500 // not counting retries and ReadIndex reads
 	workloadSeed = 1
 )
 
-// exerciseMachine plays an even mix of the requests, and then one uneven sequence for each run of the search. It reports whether
-// the machine has passed.
+// exerciseMachine plays the mix, and then one uneven sequence for each run of the search, but at least sequencesMin. It
+// reports whether the state machine passed.
 func (w World) exerciseMachine(t T, c script.Condition, searched Result) (passed bool) {
 	t.Helper()
 	mix := workload{world: w, goal: machineBugGoal(c), takesSnapshots: searched.Coverage[effectKey(core.SnapshotTaken{})] > 0}
@@ -41,8 +42,9 @@ func (w World) exerciseMachine(t T, c script.Condition, searched Result) (passed
 	return true
 }
 
-// machineBugGoal returns the goal that a single node's machine has a fault that the condition covers. The condition's other
-// alternatives, such as "S1.commit > 100", are about the world's own cluster.
+// machineBugGoal returns a goal that holds if the single node's state machine has a bug that makes the condition true.
+// It considers only the condition's "or" branches that mention safety or panics. The others, such as "S1.commit > 100"
+// or a test of value(KEY), are meant for the world's own cluster.
 func machineBugGoal(c script.Condition) Goal {
 	alternatives := condition.Condition(c).Alternatives()
 	return func(r *Run) bool {
@@ -55,16 +57,16 @@ func machineBugGoal(c script.Condition) Goal {
 // workload is a run in which a single node gets the requests of a world, one after the other.
 type workload struct {
 	world          World
-	sequence       []core.Event // nil for the mix
+	sequence       []core.Event // the events of an uneven sequence; nil for the mix
 	goal           Goal
-	takesSnapshots bool // the world's nodes do, so the machine must be able to
+	takesSnapshots bool // the search's runs took snapshots, so Snapshot must not fail
 
-	setupEvents  []core.Event // what comes before the requests
+	setupEvents  []core.Event // the result of firstEvents
 	run          *Run
 	inputs       []machine.Input
-	requests     int
+	requests     int       // the number of requests so far that count towards mixRequests
 	lastRequests [3]string // each session's latest request, with World.Retries
-	reached      bool
+	reached      bool      // the run has reached goal
 }
 
 // check plays the workload, and returns an error with a script if the machine has a bug.
@@ -122,7 +124,9 @@ func (l *workload) play() error {
 	return err
 }
 
-// firstEvents returns the election, the requests of World.Begin, on which the others may build, and the world's clients.
+// firstEvents returns the events that precede the workload. They elect the node, propose the requests of World.Begin,
+// on which later requests may depend, and add the world's clients. The clients' own requests in Begin are omitted,
+// because the new clients reuse their sequence numbers.
 func (l *workload) firstEvents() ([]core.Event, error) {
 	w := l.world
 	config, setup := w.setup(workloadSeed)
@@ -144,13 +148,14 @@ func (l *workload) firstEvents() ([]core.Event, error) {
 		options := clients[0].Options()
 		options.Operations = 0
 		events = append(events, core.AddClients{Count: len(clients), Options: options})
-	case len(w.Requests) == 0: // The search makes up key-value commands, too.
+	case len(w.Requests) == 0: // Without Requests, use key-value commands, as the search does.
 		events = append(events, core.AddClients{Count: 1, Options: core.BaseClient()})
 	}
 	return events, nil
 }
 
-// next returns the next request. If there are both World.Requests and clients, the clients get few turns, which don't count.
+// next returns the next event of the mix. If there are both World.Requests and clients, the clients get one turn in
+// five, and their requests don't count towards mixRequests.
 func (l *workload) next(turn int) core.Event {
 	const clientOneIn = 5
 	requests, clients := l.world.Requests, l.run.Cluster.Clients()
@@ -161,7 +166,8 @@ func (l *workload) next(turn int) core.Event {
 	return l.eventFor(turn, pick(uint64(turn), drawRequest, requests))
 }
 
-// eventFor returns the event for a request. On some turns that is a read through ReadIndex, or a retry in its place.
+// eventFor returns the event that sends a request. On some turns, it sends a "get" as a ReadIndex read, or retries an
+// earlier request instead.
 func (l *workload) eventFor(turn int, request string) core.Event {
 	if key, isRead := machine.KeyOfRead(request); isRead && l.run.machine.HasGet() && turn%2 == 0 {
 		return core.Read{Node: 1, Key: key}
@@ -204,7 +210,8 @@ func (l *workload) do(e core.Event) error {
 	return nil
 }
 
-// takeSnapshot makes the node call Snapshot, so that the engine reports its failure. The checker takes all other snapshots.
+// takeSnapshot makes the node call Snapshot, so that the cluster reports the method's failure. The node takes no other
+// snapshots in a workload: machine.Checker tests them on its own instances of the state machine.
 func (l *workload) takeSnapshot() error {
 	err := l.run.do(core.TakeSnapshot{Node: 1})
 	l.reached = l.goal(l.run)

@@ -25,28 +25,32 @@ type T interface {
 	Errorf(format string, args ...any)
 }
 
-// Never reports an error if a condition ever holds in the first runs of a world. The error has a shrunk script
-// that makes the condition hold, which may come from another run than the one that it names. If a state machine
-// fails in Snapshot or Restore, the error includes a script, too. A link follows if the page can show the failure.
+// Never plays the given number of random runs, and fails the test if the condition ever holds. The error includes a
+// shrunk script that makes the condition hold. That script may come from a different run than the one that the error
+// names. If a state machine fails in Snapshot or Restore, the error also includes a script. If the web app can
+// reproduce the failure, Never logs a link to it. NeverAgain turns the script into a regression test.
 //
-// A run applies few requests. So a state machine of your own also gets 500 or more of the world's requests on a single
-// node. There, only the machine's faults count, and only if the condition covers them.
+// A panic in etcd/raft only takes its node down, which is not a safety violation. To catch panics too, use the
+// condition "not safe or any.panic != none".
 //
-// It also reports an error if nothing was tested: the world is invalid, runs is less than 1, the test's context ends
-// first, the condition can never hold, it names a node that no run had or a value that the machine can't tell, or the
-// machine rejects every request.
+// Each run applies only a few requests, so Never also tests your own state machine on a single node. It sends 500 of
+// the world's requests. If there are several Requests, it then tries one sequence of 400 for each run, and at least 100
+// sequences. These repeat a few requests at a time, so that data structures fill up, drain and expire. The single-node
+// tests report only violations and panics of the state machine that make the condition true.
 //
-// If the condition has violated(P), and the world doesn't check the property P at all, the error names the field to
-// set: World.Model for the Linearizability of your own state machine, World.Machine for Determinism and Snapshot
-// Restore, and World.Config.CheckSteps for a rule for single steps. The condition "not safe" needs none of them.
+// Never also fails the test if nothing was tested:
 //
-// Never logs the coverage of the runs, after any error. If it finds nothing, it logs their depth, and warns if they
-// tested next to nothing. It also logs which checks were off or undecided: for a state machine of your own,
-// linearizability is checked only with World.Model.
-// NeverAgain makes a regression test of the script.
+//   - The world is invalid, runs is less than 1, or the test's context ends before the search does.
+//   - The condition can never hold, names a node that no run had, or uses a value(KEY) that the state machine can't
+//     supply.
+//   - The state machine rejects every request.
+//   - The condition has violated(P), and the world doesn't check the property P at all. The error names the field to
+//     set: World.Model for the Linearizability of your own state machine, World.Machine for Determinism and Snapshot
+//     Restore, and World.Config.CheckSteps for a single-step rule. The condition "not safe" needs none of them.
 //
-// If the library panics, its node only goes down, which breaks no guarantee. To catch that too, use
-// the condition "not safe or any.panic != none".
+// The test's log shows the coverage of the runs, after any error. If nothing was found, it also shows Coverage.Depth,
+// which warns if the runs tested almost nothing. Notes in the log say which checks were off or inconclusive. In
+// particular, the linearizability of your own state machine is checked only with World.Model.
 func Never(t T, w World, runs int, condition string) {
 	t.Helper()
 	c, err := script.ParseCondition(condition)
@@ -89,7 +93,7 @@ func Never(t T, w World, runs int, condition string) {
 func (w World) logResult(t T, result Result, c script.Condition) {
 	t.Helper()
 	depth := ""
-	if result.Found[0].Seed == 0 { // a find ends the search, however shallow it was until then
+	if result.Found[0].Seed == 0 { // A match ends the search early, so low coverage would mean nothing.
 		depth = cmp.Or(result.Coverage.Depth(), shallowWarning+"the runs ended as soon as they were set up\n")
 	}
 	t.Logf("%s with %s\n%v%s", english.Count(result.Runs, "run"), english.Count(result.Events, "event"), result.Coverage, depth)
@@ -142,8 +146,8 @@ func (w World) reportFound(t T, found Found, c script.Condition, failures *faile
 	w.logLink(t, text, c)
 }
 
-// logLink logs a link that opens a script's run on the page, if the condition holds there too.
-// The script itself has been reported, so an error only costs the link.
+// logLink logs a link that opens a script's run in the web app. The web app can't run a user's state machine, so there
+// is no link if the failure needs one. Errors are ignored, because the script itself has already been reported.
 func (w World) logLink(t T, text string, c script.Condition) {
 	t.Helper()
 	file, err := script.Parse(text)
@@ -171,15 +175,15 @@ func (w World) logLink(t T, text string, c script.Condition) {
 	t.Logf("%s%s", caveat, link)
 }
 
-// NeverAgain plays a script that Never has printed, with the world's Machine, State, Model and Retries. It reports an
-// error if the condition in the script's last line holds at any moment, or if a command fails. So it fails until
-// the bug is fixed. If the script doesn't end with an expect, the condition is "not safe or any.panic != none".
-// The world may leave out Config, Nodes and Events.
+// NeverAgain plays a script that Never has printed, with the world's Machine, State, Model and Retries. It fails the
+// test if the condition in the script's last line holds at any moment, or if a command fails. The test therefore fails
+// until the bug is fixed. If the script doesn't end with an expect command, the condition is "not safe or any.panic !=
+// none". The world may omit Config, Nodes and Events.
 //
-// Like Never, it reports an error if the condition could not have held, and logs which checks were off or incomplete.
-// It also reports an error if one of the expect lines at the script's end has violated(P), and the world doesn't check
-// the property P at all. So use the world that found the bug. If the state machine rejects every request, NeverAgain
-// only logs a note, because rejecting them may be the fix.
+// Like Never, it fails the test if the condition could not have held, and logs which checks were off or incomplete. It
+// also fails the test if one of the final expect commands has violated(P), and the world doesn't check the property P
+// at all, so use the world that found the bug. If the state machine rejects every request, NeverAgain only logs a note,
+// because rejecting them may be the fix.
 func NeverAgain(t T, w World, text string) {
 	t.Helper()
 	file, err := script.Parse(unindented(text))
@@ -207,7 +211,7 @@ func NeverAgain(t T, w World, text string) {
 		t.Errorf("%v", err)
 		return
 	}
-	w.Requests = nil // the model must know the script's requests, whatever the search sends
+	w.Requests = nil // Check all of the script's requests against the model, even those that aren't in Requests.
 	r, reached, err := playUntilGoal(w.machine(), file, watched.goal(), triesFinal)
 	switch {
 	case reached:
@@ -239,7 +243,7 @@ func (w World) logRejection(t T, file *script.File, r *Run) {
 	t.Helper()
 	hint := ""
 	if w.Machine == nil && file.Config.Machine == core.MachineKV {
-		// Only a run with World.Machine records the responses, so play the script again with the store in that role.
+		// Only a run with World.Machine records the responses, so play the script again with fsm.KV as World.Machine.
 		w.Machine, hint = func() fsm.StateMachine { return fsm.NewKV() }, "; World.Machine is not set"
 		r, _, _ = playUntilGoal(w.machine(), file, func(*Run) bool { return false }, 1)
 	}
@@ -261,8 +265,8 @@ func unindented(text string) string {
 	return strings.TrimRight(strings.ReplaceAll(text[len(indent):], "\n"+indent, "\n"), " \t")
 }
 
-// cutCondition removes the expectations at the end of a script, which describe the failure. It returns the last one,
-// and the properties that any of them names.
+// cutCondition removes the commands at the end of a script that describe the failure. It returns the condition of the
+// last expect command, or a default if there is none, and the properties that the removed expect commands name.
 func cutCondition(file *script.File) (c script.Condition, properties []check.Property) {
 	c, err := script.ParseCondition("not safe or any.panic != none")
 	if err != nil {
@@ -272,7 +276,7 @@ func cutCondition(file *script.File) (c script.Condition, properties []check.Pro
 		_, is := command.Action.(script.Quiet)
 		return is
 	}
-	if n := len(file.Commands); n >= 2 && isQuiet(file.Commands[n-2]) { // It only shows how the cluster is stuck.
+	if n := len(file.Commands); n >= 2 && isQuiet(file.Commands[n-2]) { // Remove what writeQuietPhase added.
 		file.Commands = file.Commands[:n-2]
 	}
 	last := len(file.Commands) - 1

@@ -12,14 +12,15 @@ import (
 	"glassraft/fsm"
 )
 
-// watchedCondition is a condition that a test expects never to hold. That proves nothing if it couldn't have held.
+// watchedCondition is a condition that a test expects never to hold. It detects cases in which the condition couldn't
+// have held, so that the test doesn't pass vacuously.
 type watchedCondition struct {
 	condition  script.Condition
 	sawNodes   atomic.Bool           // a run had all nodes that the condition names
 	unreadable atomic.Pointer[error] // why a value(KEY) couldn't be read
 }
 
-// goal returns the goal that the condition holds.
+// goal returns the condition as a Goal, which also records what checkTested needs.
 func (w *watchedCondition) goal() Goal {
 	holds, last := When(w.condition), int(w.condition.LastNode())
 	readsValues := w.condition.Mentions("value")
@@ -45,7 +46,7 @@ func (w *watchedCondition) checkPossible() error {
 	return nil
 }
 
-// checkTested returns an error if the condition names a node that none of the goal's runs had, or a value that they couldn't read.
+// checkTested returns an error if the condition names a node that no run had, or a value(KEY) that couldn't be read.
 func (w *watchedCondition) checkTested() error {
 	if err := w.unreadable.Load(); err != nil {
 		return fmt.Errorf("%v: %w", w.condition, *err)

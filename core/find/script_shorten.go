@@ -15,8 +15,8 @@ import (
 // readableEventsMax is how many events a reader can follow one by one.
 const readableEventsMax = 40
 
-// condense replaces several commands by one stabilize where the condition still holds at the end.
-// That can add events, but not more than a reader can follow.
+// condense replaces several commands by one stabilize wherever the condition still holds at the end. That can add
+// events, but the total must stay within readableEventsMax.
 func (w Witness) condense(ctx context.Context, lines []string, c script.Condition) []string {
 	const linesMin = 3 // replacing fewer commands would not make the script easier to read
 	for from := 0; from < len(lines); from++ {
@@ -44,8 +44,8 @@ func (w Witness) prune(ctx context.Context, lines []string, c script.Condition) 
 	return lines
 }
 
-// playScript returns the run that the commands make. It returns nil unless they run within
-// eventsMax events, and end with the condition and the witness's symptom.
+// playScript plays some commands and returns the resulting run. It returns nil unless they succeed within eventsMax
+// events, and end with the condition and the witness's symptom.
 func (w Witness) playScript(lines []string, c script.Condition, eventsMax int) *Run {
 	runner := w.runnerFor(lines)
 	if runner == nil {
@@ -66,11 +66,12 @@ func (w Witness) playScript(lines []string, c script.Condition, eventsMax int) *
 // A script with more than readableLinesMax commands is abridged.
 const readableLinesMax = 25
 
-// abridgedEventsMax returns how many events an abridged script may play: fewer commands are worth twice the events.
+// abridgedEventsMax returns how many events an abridged script may play. It may double the events to save commands.
 func (w Witness) abridgedEventsMax() int { return max(2*len(w.Events), 3*readableEventsMax) }
 
-// abridge writes a long script as a person would: the inputs, each followed by stabilize for the nodes that are to hear of it. It works
-// from the end, because a change makes the ids of all later messages wrong.
+// abridge rewrites a long script as a person would write it. It keeps the external inputs, such as proposals and
+// crashes, and replaces the routine commands between them by stabilize. It works backwards, because a change
+// invalidates the ids of all later messages.
 func (w Witness) abridge(ctx context.Context, lines []string, c script.Condition) []string {
 	replace := func(from, to int, with ...string) bool {
 		changed := slices.Concat(lines[:from], with, lines[to:])
@@ -94,8 +95,9 @@ func (w Witness) abridge(ctx context.Context, lines []string, c script.Condition
 	return lines
 }
 
-// abridgeBefore replaces the longest stretch of routine commands that it can, of those that end before a line. It returns the line at
-// which that began.
+// abridgeBefore tries to replace the routine commands at the end of steps[:to] with one stabilize. If that fails, it
+// tries the second half of them, and so on. As a last resort, it tries to rewrite the last command without a message
+// id. It returns the index of the first line that it has dealt with.
 func abridgeBefore(to int, steps []routineStep, replace func(from, to int, with ...string) bool) int {
 	from := to
 	for from > 0 && steps[from-1].nodes != 0 {
@@ -116,10 +118,11 @@ func abridgeBefore(to int, steps []routineStep, replace func(from, to int, with 
 	return to - 1
 }
 
-// routineStep describes a command. It is zero for an input.
+// routineStep describes a routine command: one that only delivers messages or processes Readys and operations. It is
+// zero for any other command.
 type routineStep struct {
-	nodes     nodeset.Set // the nodes that only did what they had to do anyway
-	withoutID string      // a command that may do the same, if this one names a message by its id
+	nodes     nodeset.Set // the nodes that do the work
+	withoutID string      // if the command names a message by its id, a deliver-msgs that may be equivalent
 }
 
 // routineSteps plays some commands, and describes each.
@@ -160,7 +163,7 @@ func routineStepOf(e core.Event, c *core.Cluster) routineStep {
 	return routineStep{}
 }
 
-// runnerFor returns a runner for some commands, one on each line, or nil if they are no script.
+// runnerFor returns a runner for some commands, or nil if they don't form a valid script.
 func (w Witness) runnerFor(lines []string) *script.Runner {
 	file, err := script.Parse(script.Format(w.Config, nil) + strings.Join(lines, "\n") + "\n")
 	if err != nil {

@@ -23,8 +23,8 @@ type Search struct {
 	Shortest bool
 
 	Runs int // the number of runs, at least 1; their seeds are 1 to Runs
-	// Shard and Shards split the runs between machines: this search does every run whose number
-	// has the remainder Shard. Shards 0 means 1.
+	// Shard and Shards split the runs between computers: this search plays the runs for which seed % Shards == Shard.
+	// If Shards is 0, there is one shard.
 	Shard, Shards int
 
 	Workers int // the number of parallel runs, at most GOMAXPROCS; 0 means GOMAXPROCS
@@ -54,7 +54,7 @@ func (r Result) copyFor(goals int) Result {
 // Found identifies the run that a search has found for a goal.
 type Found struct {
 	Seed   uint64 // the run's seed; 0 if no run was found
-	Events int    // the number of events until the run reaches the goal, without the faults added for a check of recovery
+	Events int    // the number of events until the goal is reached, not counting final faults for the recovery check
 }
 
 // Better reports whether a search prefers this run to another. If shortest is set, the shorter run wins.
@@ -110,7 +110,8 @@ func (s Search) Run(ctx context.Context, from Result) (Result, error) {
 	return s.gather(ctx, from, outcomes)
 }
 
-// workerCount returns the number of workers to start: those that are wanted, or else one for each core, and never more.
+// workerCount returns the number of workers to start, which is at most GOMAXPROCS. If wanted is 0 or less, it uses all
+// cores.
 func workerCount(wanted int) int {
 	cores := runtime.GOMAXPROCS(0)
 	if wanted < 1 {
@@ -210,9 +211,9 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	}
 	var covered runCoverage
 	var last *Run
-	var known knownfault.Fault // the fault that has ended the run
+	var known knownfault.Fault // the known fault that ended the run, if any
 	left, skips := len(s.Goals), s.World.skipsKnownFaults()
-	waits := make([]bool, len(s.Goals)) // the goal waits for the check of recovery
+	waits := make([]bool, len(s.Goals)) // for each goal, whether it waits for the recovery check
 	checkGoals := func(r *Run, waiting bool) {
 		var reached []int
 		for i, goal := range s.Goals {
@@ -226,7 +227,7 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 			known = knownfault.Fault(r.stuck().Fault)
 		}
 		if known != "" {
-			return // What a known fault has brought about doesn't count.
+			return // A goal that is reached because of a known fault doesn't count.
 		}
 		for _, i := range reached {
 			o.reached[i] = o.events
@@ -243,6 +244,8 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	if o.err != nil || o.cancelled {
 		return o
 	}
+	// Evaluate the goals once more now that the run has ended. Those that wait for the recovery check come last,
+	// after the final faults.
 	for i, goal := range s.Goals {
 		waits[i] = last.recovery.wasAsked && o.reached[i] == 0 && last.waitsForRecovery(goal)
 	}

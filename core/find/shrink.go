@@ -21,10 +21,11 @@ type shrinker struct {
 	goalAtEndOnly bool // check the goal only after the last event; see shrinkCoarsely
 	// progress is called with the number of events whenever best has changed. It may be nil.
 	progress func(events int)
-	// needsBreak is set if the goal is only reached because a driver breaks its contract or lacks a rule. Shrinking
-	// must preserve that.
+	// needsBreak is set if the run reaches the goal only because a driver has a break or switches off a rule. The
+	// shrunk run must still depend on that bug.
 	needsBreak bool
-	// quickPhase is the quiet phase in which the run is stuck, if the goal may look at that alone; see recoveryCheck.
+	// quickPhase is the quiet phase in which the run is stuck, or nil. While it is set, the recovery check simulates
+	// only that phase; see recoveryCheck.
 	quickPhase *recovery.Healing
 }
 
@@ -37,8 +38,8 @@ func (s *shrinker) shrink() {
 	s.shrinkSettled()
 }
 
-// reduce makes the run simpler until no event, no pair of events, no node and no option can be
-// left out of it. With a long run, it stops as soon as a round gains little.
+// reduce simplifies the run until no event, pair of events, node or option can be removed. For a long run, it stops as
+// soon as a round removes little.
 func (s *shrinker) reduce() {
 	for again := true; again && s.ctx.Err() == nil; {
 		before := len(s.best.steps)
@@ -57,7 +58,7 @@ func (s *shrinker) reduce() {
 // longRunMin is the number of events or commands from which the passes that take quadratic time are slow.
 const longRunMin = 61
 
-// isWorthAnotherRound reports whether a round has left a short run, or has removed a good part of a long one.
+// isWorthAnotherRound reports whether the run is now short, or the last round removed at least a fifth of it.
 func isWorthAnotherRound(before, after int) bool { return after < longRunMin || after <= before*4/5 }
 
 // start returns a new run in the state from which plans begin.
@@ -68,9 +69,9 @@ func (s *shrinker) start(config core.Config) (*Run, error) {
 	return newRun(config, s.machine)
 }
 
-// chooseDirectForm sets best to the most direct form of the recorded run that still reaches the goal.
-// It returns false if not even the run itself does, which only happens if the state machine is not
-// deterministic.
+// chooseDirectForm sets best to the recorded run, with as many kinds of events in their direct form (see directStep) as
+// the goal allows. It returns false if not even the original events reach the goal, which only happens if the state
+// machine or the goal is not deterministic.
 func (s *shrinker) chooseDirectForm(recorded recording) bool {
 	direct := map[core.EventKind]bool{}
 	for _, kind := range core.EventKinds() {
@@ -119,7 +120,7 @@ func (s *shrinker) try(p plan) bool {
 	return true
 }
 
-// dependsOnBreak reports whether a plan misses the goal if all drivers keep their contract.
+// dependsOnBreak reports whether a plan has deliberate driver bugs, and misses the goal without them.
 func (s *shrinker) dependsOnBreak(p plan) bool {
 	correct, broken := p.withoutBreaks()
 	if !broken {
@@ -188,7 +189,7 @@ func (s *shrinker) removeChunks(selected selection) bool {
 	return changed
 }
 
-// removeChunksOf tries to remove each part of the run that has a size.
+// removeChunksOf splits the run into chunks of the given size, and tries to remove each one.
 func (s *shrinker) removeChunksOf(size int, selected selection) bool {
 	length := func() int { return len(s.best.steps) }
 	return sweepChunks(s.ctx, size, length, func(first, count int) bool {
@@ -211,9 +212,9 @@ func sweepChunks(ctx context.Context, size int, length func() int, remove func(f
 	return changed
 }
 
-// removePairs tries to remove any two events at once, together with their consequences.
+// removePairs tries to remove each pair of events, first alone and then with the events that depend on them.
 func (s *shrinker) removePairs() bool {
-	if len(s.best.steps) >= longRunMin || s.quickPhase != nil { // A quiet phase after each attempt is as slow as a long run.
+	if len(s.best.steps) >= longRunMin || s.quickPhase != nil { // A recovery check for each pair would be too slow.
 		return false
 	}
 	changed := false

@@ -8,7 +8,7 @@ type causeTracker struct {
 	inputs      [core.NodesMax + 1][]int // for each node, the steps that have affected it since its last Ready
 	crashedBy   [core.NodesMax + 1]int   // for each node, the step that last crashed it
 	node        core.NodeID              // the node that the next event is about
-	priorEvents int                      // the number of events before the plan's first step; these have negative step indexes
+	priorEvents int                      // the number of events before the plan's first step; they get negative step indexes
 }
 
 func newCauseTracker(before int) causeTracker {
@@ -19,7 +19,8 @@ func newCauseTracker(before int) causeTracker {
 	return t
 }
 
-// causes returns the steps without which the next event would not be possible.
+// causes returns the indexes of the steps that enable the next event, e. Call it before e happens, and call record
+// afterwards.
 func (t *causeTracker) causes(c *core.Cluster, e core.Event) []int {
 	t.node = core.NodeOf(e)
 	switch e.(type) {

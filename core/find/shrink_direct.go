@@ -2,8 +2,8 @@ package find
 
 import "glassraft/core"
 
-// recording holds each event of a run in two forms: as it happened, and in the direct form that directStep
-// returns.
+// recording holds each event of a run in two forms: exactly as it happened, and in its direct form, which doesn't
+// depend on clocks, links or clients; see directStep.
 type recording struct {
 	config core.Config
 	events []recordedEvent
@@ -11,7 +11,7 @@ type recording struct {
 
 type recordedEvent struct {
 	exact  step
-	direct []step // the steps that have the same effect without clocks, links or clients
+	direct []step // the direct form, which may have no steps or several
 }
 
 // recordRun applies the events to r, and records both forms of each.
@@ -45,10 +45,10 @@ func (recorded recording) plan(direct map[core.EventKind]bool) plan {
 	return p
 }
 
-// directStep returns a step that has the same effect as s without depending on clocks, links or clients. A
-// delivery that the link lost becomes a drop, an election timeout becomes a campaign, and a client's action
-// becomes a proposal or a read. It returns false for events that only set up faults, time or clients. In
-// this direct form, most events of a run can be removed.
+// directStep returns the direct form of s, which r has just executed: a step that has the same effect without depending
+// on clocks, links or clients. A delivery that the link lost becomes a drop, an election timeout becomes a campaign,
+// and a client's action becomes a proposal or a read. It returns false for events that only set up faults, time or
+// clients. Once a run is in direct form, most of its events can be removed.
 func directStep(r *Run, s step) (step, bool) {
 	switch e := s.event.(type) {
 	case core.Tick:

@@ -5,15 +5,17 @@ import (
 	"slices"
 )
 
-// A failure that comes late in a run can depend on every election before it, and then no event can go. Other
-// runs often fail in the same way much earlier, so the shrinker tries those, too.
+// A failure late in a run can depend on every election before it, so that no event can be removed. Other runs often
+// fail in the same way much earlier, so the shrinker tries those too.
 
 const (
 	otherRunsMax   = 200 // the number of other runs that are played in one world
 	otherShrinkMax = 2   // the number of them that are shrunk
 )
 
-// easiestRun returns the run with which shrinking begins, and its world: the one that was found, unless a simpler one is cheap to get.
+// easiestRun chooses the run to shrink, and returns it with its world. By default, that is the run that the search
+// found. For a stuck cluster in a varied world, it looks for a shorter run. If an aimed run reaches a goal that is not
+// a failure, such as "leaders = 2", it looks for a timed run that reaches it too.
 func (s *shrinker) easiestRun(w World, goal Goal, found Found, kept symptom) (World, Found) {
 	if kept.isStuck() && w.Vary {
 		return w, s.soonestStuck(w, found)
@@ -26,12 +28,13 @@ func (s *shrinker) easiestRun(w World, goal Goal, found Found, kept symptom) (Wo
 	return w, found
 }
 
-// shrinkOtherRuns looks for a simpler run with the same failure, for as long as the best one is too long to
-// read. It first tries the world without Vary, whose runs are the least tangled.
+// shrinkOtherRuns looks for a simpler run with the same failure, as long as the best one is too long to read. It tries
+// the world first without Vary, whose runs are simpler, and then with Vary. In each, it plays up to otherRunsMax runs
+// and shrinks those that fail soonest.
 func (s *shrinker) shrinkOtherRuns(w World, goal Goal, found Found) {
-	eventsMax := longRunMin - 1 // Abridging makes a short script of that many.
+	eventsMax := longRunMin - 1 // Witness.abridge can make a short script from this many events.
 	if s.needsBreak {
-		eventsMax = readableEventsMax // The harm of a break is for learners, who follow each event.
+		eventsMax = readableEventsMax // Runs with a break are for students, who follow each event.
 	}
 	isReadable := func() bool { return len(s.best.steps) <= len(w.Begin)+eventsMax }
 	if !w.Vary {
@@ -60,11 +63,11 @@ func (s *shrinker) shrinkOtherRun(w World, found Found) {
 	}
 }
 
-// earliestFailures returns the runs after the one that was found that reach a goal soonest, and do so with the
-// shrinker's failure.
+// earliestFailures plays the runs whose seeds follow found.Seed. It returns up to otherShrinkMax of them: those that
+// reach the goal soonest, with the symptom that is being shrunk.
 func (s *shrinker) earliestFailures(w World, goal Goal, found Found) []Found {
 	var list []Found
-	eventsMax := len(w.Begin) + w.Events // A later failure is no easier.
+	eventsMax := len(w.Begin) + w.Events // A later failure would be no easier to shrink.
 	for seed := found.Seed + 1; seed <= found.Seed+otherRunsMax && s.ctx.Err() == nil; seed++ {
 		if each := s.failureIn(w, goal, seed, eventsMax); each.Seed != 0 {
 			list = append(list, each)
@@ -78,8 +81,9 @@ func (s *shrinker) earliestFailures(w World, goal Goal, found Found) []Found {
 	return list
 }
 
-// soonestStuck tries shorter and shorter prefixes of the found run and of the next ones, and returns the last that is stuck in the same
-// way. A search asks only at the end of a run, which is often long after the cluster got stuck.
+// soonestStuck tries shorter and shorter prefixes of the found run and of the runs after it, and returns the shortest
+// prefix that is stuck in the same way. This helps because a search checks recovery only at the end of a run, often
+// long after the cluster got stuck.
 func (s *shrinker) soonestStuck(w World, found Found) Found {
 	first := found.Seed
 	for seed := first; seed <= first+otherRunsMax && s.ctx.Err() == nil; {
@@ -112,8 +116,8 @@ func (s *shrinker) endsStuck(w World, run Found) bool {
 	return s.goal(last)
 }
 
-// timedSubstitute returns a run without Vary that reaches the goal like an aimed run, if there is one among the
-// first few. Such a run has fewer elections, so it shrinks sooner and further.
+// timedSubstitute searches the first few runs of the world without Vary for one that can replace an aimed run. A timed
+// run has fewer elections, so it shrinks faster and further. found is zero if there is none.
 func (s *shrinker) timedSubstitute(w World, goal Goal) (plain World, found Found) {
 	const runsMax = 60
 	w.Vary = false
@@ -123,10 +127,10 @@ func (s *shrinker) timedSubstitute(w World, goal Goal) (plain World, found Found
 	return w, found
 }
 
-// failureIn plays a run for up to eventsMax events. It returns the zero value unless the run reaches the goal,
-// and does so with the shrinker's failure.
+// failureIn plays a run for up to eventsMax events. It returns the zero value unless the run reaches the goal with the
+// symptom that is being shrunk.
 func (s *shrinker) failureIn(w World, goal Goal, seed uint64, eventsMax int) (found Found) {
-	// A run that ends with an error only fails to be a candidate.
+	// Ignore errors: such a run just isn't a candidate.
 	_ = w.play(seed, func(r *Run) bool {
 		reached := goal(r)
 		if reached && s.goal(r) {

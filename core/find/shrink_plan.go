@@ -25,7 +25,7 @@ type step struct {
 	message messageRef // the message that the event is about; zero for other events
 
 	// earlierSenders and causes hold indexes of steps, which are valid for the plan as it was last replayed.
-	earlierSenders []int // the steps that sent the matching messages that are in flight before this step's message
+	earlierSenders []int // the steps that sent the in-flight messages that message.nth counts
 	causes         []int // the steps that enable this one; it becomes impossible if all of them are removed
 }
 
@@ -76,8 +76,9 @@ func (a messageRef) resolve(c *core.Cluster) (core.MsgID, bool) {
 	return core.MsgID{}, false
 }
 
-// eventFor returns the step's event with the id that its message has in the cluster. It returns false
-// if there is no such message. A compaction goes only as far as it can, or no entry before it could be removed.
+// eventFor returns the step's event with the id that its message has in the cluster. It returns false if there is no
+// such message. It also lowers the index of a Compact event to what the node can compact. Otherwise, removing an
+// earlier entry would make the compaction impossible.
 func (s step) eventFor(c *core.Cluster) (core.Event, bool) {
 	if compact, is := s.event.(core.Compact); is {
 		if n, err := c.Node(compact.Node); err == nil {
@@ -114,8 +115,8 @@ func isAllowed(c *core.Cluster, e core.Event) bool {
 	return true
 }
 
-// run does the plan's events until the goal is reached, and skips impossible ones. It returns the
-// events that were done.
+// run executes the plan's events until the goal is reached, and skips impossible ones. It returns a plan with the
+// events that were executed.
 func (p plan) run(s *shrinker) (done plan, reached bool) { return p.play(s, false) }
 
 // play is like run. If atEnd is set, it does all events and checks the goal only after the last one.

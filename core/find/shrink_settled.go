@@ -2,9 +2,9 @@ package find
 
 import "glassraft/core"
 
-// Removing events does not help if each one depends on the exact order of the others. So the shrinker also
-// tries a "settled" plan. It keeps only external inputs, such as campaigns, requests and crashes, and
-// processes all Readys, operations and deliveries after each of them.
+// Removing events does not help if each one depends on the exact order of the others. So the shrinker also tries a
+// "settled" plan, which keeps only the external inputs, such as campaigns, requests and crashes. After each input, it
+// processes all Readys, operations and deliveries.
 
 // settledShrinkMin is the number of events below which shrinkSettled is skipped. Shorter runs are easy to
 // follow as they are.

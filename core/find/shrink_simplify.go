@@ -76,14 +76,14 @@ func (s *shrinker) simplifyNodes() bool {
 	return changed
 }
 
-// removeNodes tries to remove some of a number of nodes, and stops at its first success.
+// removeNodes tries to remove subsets of the count nodes, largest first, and stops at its first success.
 func (s *shrinker) removeNodes(count int) bool {
 	const subsetNodesMax = 6 // in larger clusters, remove only one node at a time
 	for size := count - 1; size > 0; size-- {
 		if size > 1 && count > subsetNodesMax {
 			continue
 		}
-		// Counting in steps of S1's bit goes through all subsets.
+		// A set is a bit mask whose lowest bit in use is S1's, so adding that bit enumerates all subsets.
 		for gone := nodeset.Of(1); gone <= nodeset.UpTo(count); gone += nodeset.Of(1) {
 			if gone.Len() == size && s.try(s.best.renumbered(removing(gone))) {
 				return true

@@ -5,11 +5,11 @@ import (
 	"glassraft/core/schedule"
 )
 
-// A timed run follows the clocks: the scheduler chooses its events, and surprises interrupt it (timed_faults.go,
-// timed_slow_apply.go). All runs of a world without Vary are timed, and so are those of `glassraft find -plain`.
+// A timed run is driven by simulated time: package schedule chooses its events, and surprises are mixed in
+// (timed_faults.go, timed_slow_apply.go). All runs of a world without Vary are timed, as with `glassraft find -plain`.
 //
-// Saved searches name these runs by their seeds, and have no version for them. So the timed_ files are frozen: no change
-// may alter the events of a seed. New kinds of faults belong in internal/director.
+// Saved searches identify these runs only by their seeds, without a version number. The timed*.go files are therefore
+// frozen: no change may alter the events that a seed produces. New kinds of faults belong in internal/director.
 
 // timedEvents returns the generator of the timed run with a seed.
 func (w World) timedEvents(seed uint64) generator {

@@ -8,9 +8,9 @@ import (
 	"glassraft/core/schedule"
 )
 
-// randomFault returns an event that the scheduler would not choose: what World calls a surprise. Half
-// of them are any possible event (schedule.Chaos). The others are those that programs around raft most
-// often handle wrongly, and that Chaos would rarely draw.
+// randomFault returns a surprise: an event that the scheduler would not choose. Half of the time, it picks any possible
+// event with schedule.Chaos. Otherwise it prefers events that drivers often handle wrongly, and that Chaos would rarely
+// pick.
 func randomFault(c *core.Cluster, seed uint64) (core.Event, bool) {
 	draw := newDraw(seed)
 	nodes := c.Nodes()

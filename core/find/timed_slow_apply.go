@@ -8,9 +8,9 @@ import (
 	"glassraft/core/schedule"
 )
 
-// With asynchronous storage writes, a node can receive a snapshot of entries that it has yet to apply,
-// and programs around raft often get that wrong. It hardly ever happens by itself. So in some runs with
-// such writes, the state machines are slow, and steerToSnapshotRace steers the run towards that race.
+// With asynchronous storage writes, a node can receive a snapshot that covers entries that it has yet to apply. Drivers
+// often get this race wrong, but it hardly ever happens by chance. So in some runs with such writes, the state machines
+// are slow, and steerToSnapshotRace steers the run towards the race.
 
 // hasSlowApply reports whether the run with this seed has slow state machines. Steering would be futile in
 // rough weather, which cuts and repairs links itself. Runs that continue from Begin keep their disk

@@ -11,8 +11,8 @@ import (
 	"glassraft/core/schedule"
 )
 
-// Each exported function checks its settings first. A search that looks at nothing finds nothing, and a test would
-// take that for a success.
+// The searches validate their settings first. Invalid settings could make a search test nothing, and a test would
+// mistake that for success.
 
 // Validate returns an error if the world's settings are invalid. A search of the world returns the same error.
 func (w World) Validate() error {
@@ -36,7 +36,7 @@ func (w World) Validate() error {
 	)
 }
 
-// validateForScript is like Validate, but lets the world leave out what a script brings itself.
+// validateForScript is like Validate, but doesn't require Config, Nodes and Events, because a script replaces them.
 func (w World) validateForScript() error {
 	w.Config, w.Nodes, w.Events = core.Defaults(), cmp.Or(w.Nodes, 1), cmp.Or(w.Events, 1)
 	return w.Validate()

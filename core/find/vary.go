@@ -12,7 +12,7 @@ import (
 
 // This file decides what differs between the runs of a world with Vary, and what the user has fixed.
 
-// varyVersionLatest rises with every change to the runs of a varied world.
+// varyVersionLatest must be incremented by any change to the runs of a varied world; see World.VaryVersion.
 const varyVersionLatest = 2
 
 // varyVersion returns the version of the runs, or 0 without Vary.
@@ -25,12 +25,12 @@ func (w World) varyVersion() int {
 
 // A search begins with simple runs, because what they find shrinks to the shortest scripts.
 const (
-	timedRunsFirst  = 5  // these runs follow the clocks
-	simpleRunsFirst = 15 // these runs have the world's own nodes and options
+	timedRunsFirst  = 5  // this many runs are timed
+	simpleRunsFirst = 15 // this many runs use the world's nodes and options without variation
 )
 
-// isSimple reports whether a run is among the first ones of a search. With a break, many more are: its harm is
-// known to exist, and the point is a short script that shows it.
+// isSimple reports whether seed is at most first, which is timedRunsFirst or simpleRunsFirst. If the drivers have a
+// break, the first 2,000 runs are simple: the bug is already known, and the aim is a short script that demonstrates it.
 func (w World) isSimple(seed, first uint64) bool {
 	const withBreak = 2000
 	return seed <= first || w.Config.Options.Breaks != 0 && seed <= withBreak
@@ -39,8 +39,9 @@ func (w World) isSimple(seed, first uint64) bool {
 // worldSettings are the names in World.Fixed that are not those of core.Config.
 var worldSettings = []string{"nodes", "clients", "events", "weather", "surprises", "compact-after"}
 
-// variedOptions lists the options that differ between runs. Each run draws one of the values, and ""
-// leaves the option as it is. No value weakens a guarantee, as lease-based reads would.
+// variedOptions lists the options that differ between runs. Each run draws one of the values, so repeating a value
+// makes it more likely. "" leaves the option as it is. Lease-based reads are not listed, because no value may weaken a
+// safety property.
 var variedOptions = []struct {
 	name   string
 	values []string
@@ -60,7 +61,7 @@ var variedOptions = []struct {
 	{"durable-machine", []string{"", "", "", "", "", "true"}},
 }
 
-// threadOptions are the options that give a run with director.HoldsThreads something to hold.
+// threadOptions are turned on in a run with director.HoldsThreads, so that it has writes and responses to delay.
 var threadOptions = []string{"async-storage-writes", "queue-responses"}
 
 // validateFixed returns ErrConfig if Fixed names an unknown setting.
@@ -81,8 +82,8 @@ func (w World) varyText() string {
 	return fmt.Sprintf(" vary=%d fixed=%v", w.varyVersion(), slices.Compact(slices.Sorted(slices.Values(w.Fixed))))
 }
 
-// varies reports whether the search may choose a setting: the user has neither named it in Fixed nor given
-// it another value than Usual does.
+// varies reports whether the search may choose a setting. The user must not have named it in Fixed or changed it from
+// its value in Usual.
 func (w World) varies(name string) bool {
 	if !w.Vary || slices.Contains(w.Fixed, name) {
 		return false
@@ -119,8 +120,8 @@ func (w World) mayTurnOn(name string) bool {
 	return true
 }
 
-// hasDefaultOptions reports whether the user has set no option of the nodes, not even to its default, and no
-// beginning, which brings its own.
+// hasDefaultOptions reports whether the user has left the nodes' options alone. Naming an option in Fixed counts as
+// setting it. So does setting Begin, whose nodes come with their own options.
 func (w World) hasDefaultOptions() bool {
 	isOption := func(name string) bool { return !slices.Contains(worldSettings, name) }
 	if len(w.Begin) > 0 || len(w.Options) > 0 {
@@ -129,7 +130,7 @@ func (w World) hasDefaultOptions() bool {
 	return w.Config.Options == core.Defaults().Options && !slices.ContainsFunc(w.Fixed, isOption)
 }
 
-// hasDeliberateBug reports whether the drivers break the contract or switch a rule off.
+// hasDeliberateBug reports whether the drivers have a break or switch off a rule.
 func (w World) hasDeliberateBug() bool { return w.Config.Options != w.Config.Options.Mended() }
 
 // variedOptions returns Config.Options with the values that the run with a seed draws.
@@ -157,8 +158,8 @@ func (w World) variedOptions(seed uint64) core.Options {
 	return options
 }
 
-// layout says how many nodes a run begins with. Voters have the lowest ids, and learners the next.
-// Spare nodes are no members until a change adds them.
+// layout says how many nodes a run begins with. Voters have the lowest ids, followed by learners. Spare nodes are not
+// members until a membership change adds them.
 type layout struct{ voters, learners, spares int }
 
 var layouts = []layout{

@@ -18,7 +18,7 @@ type Witness struct {
 	Events []core.Event
 
 	machine  *machine.Spec
-	symptom  symptom // the failure that shrinking has kept
+	symptom  symptom // the failure that shrinking has preserved
 	shortest bool    // there is no shorter run, so the script has exactly these events
 
 	quickPhase *recovery.Healing // set while a script is shortened; see recoveryCheck
@@ -27,10 +27,13 @@ type Witness struct {
 // errNotReproducible is returned if a run does not reach its goal when it is replayed.
 var errNotReproducible = errors.New("the run does not reach the goal again: its state machine or its goal is not deterministic")
 
-// Shrink minimises a run that a search has found. If the goal holds because of a violation or a panic, the
-// result breaks the same property or rule, or has the same panic. It never runs into a known fault of the
-// library unless the run did. If the world varies, the result may come from another run that reaches the goal in
-// the same way and shrinks further. A long run can take minutes; ShrinkContext can be cancelled.
+// Shrink minimises a run that a search has found. The result reaches the goal and, if the run failed, fails in the same
+// way: it violates the same property or single-step rule, panics with the same message apart from numbers, or is stuck
+// at the same requirement of the recovery check. Unless the original run did so, it doesn't hit a known fault, or
+// violate linearizability merely by duplicating a request without a session.
+//
+// With World.Vary, the result may come from another run that reaches the goal in the same way and shrinks further. A
+// long run can take minutes; ShrinkContext can be cancelled.
 func (w World) Shrink(goal Goal, found Found) (Witness, error) {
 	return w.ShrinkContext(context.Background(), goal, found, nil)
 }
@@ -52,6 +55,7 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 	if err := s.minimiseRun(world, run); err != nil {
 		return Witness{}, err
 	}
+	// Try other runs only for a violation, a panic or a break. For a stuck cluster, easiestRun has already done so.
 	if (kept != symptom{} || s.needsBreak) && !kept.needsRecovery {
 		s.shrinkOtherRuns(w, goal, found)
 	}
@@ -65,8 +69,8 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 	}, nil
 }
 
-// Branch returns the simplest events that reach a goal after those of Begin, which stay as they are.
-// It needs a world with such events; for other worlds, use Shrink.
+// Branch is like Shrink, but leaves the events of Begin unchanged, and returns only the events that follow them. It
+// returns an error if Begin is empty.
 func (w World) Branch(goal Goal, found Found) ([]core.Event, error) {
 	if err := w.validateShrinking(goal, found); err != nil {
 		return nil, err
@@ -88,8 +92,8 @@ func (w World) Branch(goal Goal, found Found) ([]core.Event, error) {
 	return s.best.events(), err
 }
 
-// replayEvents replays a run until it reaches its goal, and returns its events without those of Begin, and
-// its end. The goal may be nil.
+// replayEvents replays a run up to found.Events. It returns the events after Begin, and the run's final state. If goal
+// depends on the recovery check, the events include those of addFinalFaults. goal may be nil.
 func (w World) replayEvents(found Found, goal Goal) (events []core.Event, last *Run, err error) {
 	err = w.play(found.Seed, func(r *Run) bool {
 		last = r
@@ -104,7 +108,7 @@ func (w World) replayEvents(found Found, goal Goal) (events []core.Event, last *
 	return events, last, err
 }
 
-// minimiseRun finds the simplest run for the goal, starting from one of a world's.
+// minimiseRun is like minimise, but starts from a run of the world.
 func (s *shrinker) minimiseRun(w World, run Found) error {
 	events, _, err := w.replayEvents(run, s.goal)
 	if err != nil {
@@ -134,8 +138,8 @@ func (s *shrinker) minimise(config core.Config, events []core.Event) error {
 	return nil
 }
 
-// shrinkQuickly shrinks a stuck run with quick checks, which save nine tenths of the time. It reports whether the full check agrees with
-// the result, and leaves the shrinker with the full one.
+// shrinkQuickly shrinks a stuck run with quick recovery checks, which take a tenth of the time. It then switches the
+// shrinker to the full check, and reports whether that check confirms the result.
 func (s *shrinker) shrinkQuickly(recorded recording) bool {
 	isStuck := s.chooseDirectForm(recorded)
 	if isStuck {

@@ -17,22 +17,22 @@ import (
 // faults find more than runs that all have the same mix (swarm testing).
 type World struct {
 	Config core.Config // Config.Seed is ignored unless Begin is set
-	// Begin holds the first events of every run, to search from a given state. Clients and Options then
-	// have no effect. If it is empty, runs start with Nodes new nodes and Clients clients.
+	// Begin holds the first events of every run, to search from a given state. Clients and Options then have no effect.
+	// If it is empty, runs start with a new cluster, as given by Nodes and Clients.
 	Begin []core.Event
 
 	Nodes   int // the number of nodes, which are all voters; see also Vary
 	Clients int
 	Client  core.ClientOptions
 
-	// Weather lists the levels of fault injection; empty means calm.
+	// Weather lists levels of fault injection, such as crashes and network failures. An empty list means schedule.Calm.
 	Weather []schedule.Hostility
 	// Surprises lists rates of random faults. A surprise is any event that is possible at that moment, such as a
 	// membership change or a crash in the middle of a write. With 20, one event in twenty is a surprise; 0 or an empty
 	// list means none. With asynchronous storage writes and no Begin, some runs with surprises also have slow state
 	// machines.
 	Surprises []uint64
-	// Steady leaves out surprises that change the membership.
+	// Steady prevents random membership changes.
 	Steady bool
 	// CompactAfter lists values for schedule.Options.CompactAfter.
 	CompactAfter []core.Index
@@ -43,52 +43,74 @@ type World struct {
 	// uses Config.Options.
 	Options []core.Options
 
-	// Requests are proposed to the nodes, one in about twenty events. A state machine of your own
-	// may need some, because clients send only the commands of fsm.KV.
+	// Requests are proposed to the nodes at random, in about one event in twenty. Your own state machine may need them,
+	// because the simulated clients send only the commands of fsm.KV. With Vary, a network duplicate of a request
+	// without a session is dropped, because it would take effect twice even in a correct system.
 	Requests []string
 	// Machine returns a new, empty state machine. If it is nil, Config.Machine selects a built-in one.
 	Machine func() fsm.StateMachine
-	// State describes the replicated state of one of these machines. Two machines must get the same text if, and only
-	// if, they are in the same state. If it is nil, a search compares snapshots, but those may differ for harmless
-	// reasons: Result.Gaps then says that it couldn't compare the states.
+	// State describes the replicated state of a state machine that Machine returned. It must return the same string for
+	// two machines if and only if they are in the same state. Note that fmt prints a map in the order of its keys, but
+	// prints a nested pointer as an address.
+	//
+	// If State is nil, a search compares snapshots instead. They may differ for harmless reasons, so a difference only
+	// makes Result.Gaps report that the states couldn't be compared. There is one exception: the search fails if the
+	// snapshots consistently show that Restore keeps deleted data. If your machine does that on purpose, set State.
 	State func(fsm.StateMachine) string
-	// Model specifies the answers of these machines, unless its Init is nil. An input is a string: a request without
-	// its session, or "get KEY" for a read through ReadIndex. An output is always an fsm.Response. If there are
-	// Requests, the machines get no others, and Clients has no effect.
+	// Model specifies the correct answers of the state machine. It is ignored if its Init is nil. An input is a string:
+	// a request without its session, or "get KEY" for a ReadIndex read. An output is always an fsm.Response. If both
+	// Model and Requests are set, the machines get no other requests, and Clients has no effect.
+	//
+	// The model is stepped through the requests in log order, and a read must match the state at some moment between
+	// its call and its return. No other orders are tried, so the result is never undecided. The model's Partition and
+	// DescribeState are used if you set them.
+	//
+	// Result.Gaps counts the runs in which the model was skipped, wholly or in part. That happens in these cases:
+	//
+	//   - Machine is not set. State and Retries need it too.
+	//   - The machine is a *fsm.KV, which has a built-in model. Wrap it in a struct to use your own.
+	//   - A ReadIndex read can't be checked, because the machine has no Get method or Requests lacks "get KEY". If both
+	//     are missing, the reads are skipped without a gap.
+	//   - A request is retried although Retries is not set, is not in Requests, or was abandoned by its client. The
+	//     model is then skipped for the rest of the run.
 	Model porcupine.Model
-	// Retries sends Requests in sessions, such as "@u1/3 request" (see fsm.Sessions), and sends some of them again.
-	// A retry must get the first answer, and Model doesn't see it. As with Model, the machines get no other requests.
+	// Retries sends Requests in sessions, such as "@u1/3 request" (see fsm.Sessions), and sends some of them again. A
+	// retry must get the same answer as the first attempt, and is not passed to Model. As with Model, the machines get
+	// no other requests.
 	Retries bool
 
-	// SkipKnownFaults makes a search pass over the library's known faults (docs/library-faults.md): a run
-	// that fails because of one ends there, reaches no goal with that event, and counts in Result.KnownFaults.
-	// It covers only the faults that cost progress if you choose the cluster: with Begin, Options, other Config.Options than the default ones,
-	// an option in Fixed, or two Nodes. The search then doesn't turn on PreVote or AsyncStorageWrites,
-	// which have known faults, unless SeekKnownFaults is set.
+	// SkipKnownFaults makes a search ignore failures that are caused by known bugs in etcd/raft
+	// (docs/library-faults.md). Such a failure ends its run without reaching a goal, and is counted in
+	// Result.KnownFaults.
+	//
+	// If you choose the cluster yourself, only the known liveness bugs are skipped. You do so by setting Begin or
+	// Options, changing Config.Options, naming an option in Fixed, or setting Nodes to 2. The search then doesn't turn
+	// on PreVote or AsyncStorageWrites, which have known bugs, unless SeekKnownFaults is set.
 	SkipKnownFaults bool
-	// SeekKnownFaults steers most runs towards one of the known faults, which are rare otherwise. Such a run has no other
-	// faults until it gets there. Without Vary, it leaves out those that cost progress. If a goal asks about
-	// recovery, a run that is steered to such a fault ends there.
+	// SeekKnownFaults steers half to three quarters of the runs towards one of the known bugs, which are otherwise
+	// rare. No other faults are injected while a run is being steered. Liveness bugs are sought only with Vary. If a
+	// goal depends on the recovery check, a run that is steered to a liveness bug ends there.
 	SeekKnownFaults bool
 
-	// Vary lets the search choose for each run what you have not: three to five nodes, some of them learners,
-	// and options such as PreVote and AsyncStorageWrites. Most runs then aim their faults at the moments that
-	// matter, in place of Weather and Surprises, and a run goes on for up to twice its Events while it reaches new
-	// situations. Whatever differs from Usual stays as it is, and so does everything that Begin or Options set.
+	// Vary lets the search pick different settings for each run: three to five nodes, some of them learners, and
+	// options such as PreVote and AsyncStorageWrites. Most runs then inject faults at critical moments, instead of
+	// using Weather and Surprises. A run can last up to twice as long as Events if its coverage is still growing.
+	// Settings that you have changed from Usual are not varied, nor is anything that Begin or Options sets.
 	Vary bool
-	// Fixed names settings that stay as they are although they have their usual value: "nodes", "clients",
-	// "events", "weather", "surprises", "compact-after", or a name from the config line of a script, such as
+	// Fixed names settings that Vary must leave alone even though they have the same value as in Usual: "nodes",
+	// "clients", "events", "weather", "surprises", "compact-after", or a name from the config line of a script, such as
 	// "prevote".
 	Fixed []string
-	// VaryVersion selects the runs of an earlier release, so that a search that it saved can continue; 0 means the latest. Version 1
-	// holds no message or write across terms, and steers towards no fault that costs progress.
+	// VaryVersion makes Vary generate the runs of an earlier release, so that a search saved by that release can be
+	// resumed. 0 means the latest version. Version 1 doesn't delay a message or a write across several elections, and
+	// doesn't steer runs towards the known liveness bugs.
 	VaryVersion int
 
 	initial *Run // the run after the events of Begin, which each run clones; nil until withInitialRun
 }
 
-// Usual returns the default world: two clients, all kinds of faults, nodes and options that vary from run to
-// run, and checks of single steps. A later release may change it.
+// Usual returns the default world: two clients, all kinds of faults, nodes and options that vary from run to run, and
+// single-step checks. A later release may change it.
 func Usual() World {
 	config := core.Defaults()
 	config.CheckSteps = true

@@ -7,9 +7,9 @@ import (
 	"glassraft/core/internal/session"
 )
 
-// Play executes the run with the given seed, and calls the function after following each event, until it
-// returns false. The events of Begin get a single call, in which Run.Event is nil. The run ends early if no
-// event is possible, or if it reaches a limit of the engine.
+// Play executes the run with the given seed. It calls the callback after each event, and stops if the callback returns
+// false. The events of Begin get a single call, in which Run.Event is nil. The run ends early if no event is possible,
+// or if it reaches a limit of the simulator (core.ErrLimit).
 func (w World) Play(seed uint64, after func(*Run) bool) error {
 	if after == nil {
 		return errors.New("the function after is nil")
@@ -66,8 +66,8 @@ func (w World) play(seed uint64, after func(*Run) bool) error {
 	return nil
 }
 
-// hasEventsLeft reports whether a run has events left. If extends is set, it gets more for as long as it reaches
-// new situations, because bugs show in what follows them.
+// hasEventsLeft reports whether a run should continue. If extends is set, the run continues for Events/2 events after
+// each new situation, up to twice Events, because a bug often appears some time after the situation that triggers it.
 func (w World) hasEventsLeft(r *Run, extends bool) bool {
 	events := r.Cluster.Events()
 	if events < len(w.Begin)+w.Events {
@@ -113,10 +113,10 @@ func (w World) withInitialRun() (World, error) {
 	return w, err
 }
 
-// setup returns the configuration and the first events of the run with a seed.
+// setup returns the configuration and the initial events of the run with this seed.
 //
-// In half of the runs, only the last node's driver breaks the contract: some mistakes do no
-// harm if all nodes make them.
+// If the options have a break, half of the runs give it only to the last node, because some bugs do no harm if all
+// nodes have them.
 func (w World) setup(seed uint64) (core.Config, []core.Event) {
 	if len(w.Begin) > 0 {
 		return w.Config, w.Begin
@@ -149,12 +149,13 @@ func (w World) options(seed uint64) core.Options {
 	return w.variedOptions(seed)
 }
 
-// dropsRepeatedRequests reports whether the runs need withoutRepeatedRequests: only Requests and Begin bring in
-// requests without a session whose effect is read. Saved searches depend on the runs of a world without Vary.
+// dropsRepeatedRequests reports whether the runs need withoutRepeatedRequests. Only Requests and Begin can supply
+// requests that lack a session and whose effects are observed. A world without Vary is excluded, because saved searches
+// need its runs to stay the same.
 func (w World) dropsRepeatedRequests() bool { return w.Vary && len(w.Requests)+len(w.Begin) > 0 }
 
-// withoutRepeatedRequests returns a generator of events that drops each duplicate of a request without a session as
-// soon as a link or a surprise has made it. All other events come from next.
+// withoutRepeatedRequests wraps a generator so that it immediately drops any message that duplicates a request without
+// a session. Such a request would take effect twice even if etcd/raft and the state machine are correct.
 func withoutRepeatedRequests(next generator) generator {
 	var duplicates []core.MsgID
 	return func(r *Run) (core.Event, bool) {
