@@ -14,7 +14,7 @@ import (
 )
 
 // LosingMove limits its work instead of its time, so that its result is the same on every computer. Work is measured in
-// events. The other constants are the costs of cloning a run, hashing it and checking its recovery.
+// events. These are the default limit, and the costs of cloning a run, hashing it and checking its recovery.
 const (
 	losingMoveWorkMax = 1_500_000 // enough for eleven moves with four choices each, if many of them lead to equal positions
 	cloneWork         = 3

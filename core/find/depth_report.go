@@ -58,7 +58,8 @@ func (w World) lacksWeather(level schedule.Hostility) bool {
 	return !w.hasSurprises() && !slices.ContainsFunc(w.Weather, func(h schedule.Hostility) bool { return h >= level })
 }
 
-// lacksOption reports whether no run of the world can have options that satisfy has. name is the option that has tests.
+// lacksOption reports whether the named option never has the required value in the world's runs. The function has
+// checks a set of options for that value.
 func (w World) lacksOption(name string, has func(core.Options) bool) bool {
 	return !w.varies(name) && !has(w.Config.Options) && !slices.ContainsFunc(w.Options, has)
 }

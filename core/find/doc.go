@@ -32,7 +32,8 @@
 //   - The single-step checks compare each decision of a node with Raft's rules. Config.CheckSteps turns them on.
 //   - The recovery check tests on a copy of the cluster whether it would work again if the faults stopped. If it would
 //     not, the cluster is stuck. The conditions "recovers" and "recovery" use this check; see package recovery.
-//   - A session is a prefix with a client's name and a sequence number, by which a state machine recognises a retry.
+//   - A request has a session if it begins with a client's name and a sequence number, as in "@u1/3 set x 1". A state
+//     machine uses the session to recognise a retry.
 //   - A [Gap] is a check that was off or inconclusive in some runs.
 //
 // docs/find.md and docs/library.md describe searches in more detail.

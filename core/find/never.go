@@ -36,7 +36,8 @@ type T interface {
 // Each run applies only a few requests, so Never also tests your own state machine on a single node. It sends 500 of
 // the world's requests. If there are several Requests, it then tries one sequence of 400 for each run, and at least 100
 // sequences. These repeat a few requests at a time, so that data structures fill up, drain and expire. The single-node
-// tests report only violations and panics of the state machine that make the condition true.
+// tests report the state machine's violations and panics if they make the condition true. They don't check the other
+// alternatives of the condition, such as one about value(KEY).
 //
 // Never also fails the test if nothing was tested:
 //
@@ -146,8 +147,8 @@ func (w World) reportFound(t T, found Found, c script.Condition, failures *faile
 	w.logLink(t, text, c)
 }
 
-// logLink logs a link that opens a script's run in the web app. The web app can't run a user's state machine, so there
-// is no link if the failure needs one. Errors are ignored, because the script itself has already been reported.
+// logLink logs a link that opens a script's run in the web app. It logs nothing if the failure depends on the user's
+// state machine, which the web app can't run. Errors are ignored, because the script itself has already been reported.
 func (w World) logLink(t T, text string, c script.Condition) {
 	t.Helper()
 	file, err := script.Parse(text)

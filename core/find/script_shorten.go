@@ -66,12 +66,13 @@ func (w Witness) playScript(lines []string, c script.Condition, eventsMax int) *
 // A script with more than readableLinesMax commands is abridged.
 const readableLinesMax = 25
 
-// abridgedEventsMax returns how many events an abridged script may play. It may double the events to save commands.
+// abridgedEventsMax returns how many events an abridged script may play. A script with fewer commands is easier to
+// read, even if it plays twice as many events.
 func (w Witness) abridgedEventsMax() int { return max(2*len(w.Events), 3*readableEventsMax) }
 
-// abridge rewrites a long script as a person would write it. It keeps the external inputs, such as proposals and
-// crashes, and replaces the routine commands between them by stabilize. It works backwards, because a change
-// invalidates the ids of all later messages.
+// abridge rewrites a long script as a person would write it. It replaces the routine commands between the external
+// inputs, such as proposals and crashes, by stabilize, and then removes any command that is no longer needed. It works
+// backwards, because a change invalidates the ids of all later messages.
 func (w Witness) abridge(ctx context.Context, lines []string, c script.Condition) []string {
 	replace := func(from, to int, with ...string) bool {
 		changed := slices.Concat(lines[:from], with, lines[to:])

@@ -30,7 +30,7 @@ func (s *shrinker) easiestRun(w World, goal Goal, found Found, kept symptom) (Wo
 
 // shrinkOtherRuns looks for a simpler run with the same failure, as long as the best one is too long to read. It tries
 // the world first without Vary, whose runs are simpler, and then with Vary. In each, it plays up to otherRunsMax runs
-// and shrinks those that fail soonest.
+// and shrinks those that fail soonest. It does nothing unless w has Vary set.
 func (s *shrinker) shrinkOtherRuns(w World, goal Goal, found Found) {
 	eventsMax := longRunMin - 1 // Witness.abridge can make a short script from this many events.
 	if s.needsBreak {

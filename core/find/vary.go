@@ -29,8 +29,9 @@ const (
 	simpleRunsFirst = 15 // this many runs use the world's nodes and options without variation
 )
 
-// isSimple reports whether seed is at most first, which is timedRunsFirst or simpleRunsFirst. If the drivers have a
-// break, the first 2,000 runs are simple: the bug is already known, and the aim is a short script that demonstrates it.
+// isSimple reports whether a run is among the first ones of a search. Their number is first, which is timedRunsFirst or
+// simpleRunsFirst. If the drivers have a break, both numbers rise to 2,000, so these runs are neither aimed nor varied:
+// the bug is already known, and the point is a short script that demonstrates it.
 func (w World) isSimple(seed, first uint64) bool {
 	const withBreak = 2000
 	return seed <= first || w.Config.Options.Breaks != 0 && seed <= withBreak

@@ -27,10 +27,10 @@ type Witness struct {
 // errNotReproducible is returned if a run does not reach its goal when it is replayed.
 var errNotReproducible = errors.New("the run does not reach the goal again: its state machine or its goal is not deterministic")
 
-// Shrink minimises a run that a search has found. The result reaches the goal and, if the run failed, fails in the same
-// way: it violates the same property or single-step rule, panics with the same message apart from numbers, or is stuck
-// at the same requirement of the recovery check. Unless the original run did so, it doesn't hit a known fault, or
-// violate linearizability merely by duplicating a request without a session.
+// Shrink minimises a run that a search has found. The result still reaches the goal. If the goal holds because of a
+// failure, the result fails in the same way: it violates the same property or single-step rule, panics with the same
+// message apart from numbers, or is stuck at the same requirement of the recovery check. Unless the original run did
+// so, it doesn't hit a known fault, or violate linearizability merely by duplicating a request without a session.
 //
 // With World.Vary, the result may come from another run that reaches the goal in the same way and shrinks further. A
 // long run can take minutes; ShrinkContext can be cancelled.
@@ -55,7 +55,8 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 	if err := s.minimiseRun(world, run); err != nil {
 		return Witness{}, err
 	}
-	// Try other runs only for a violation, a panic or a break. For a stuck cluster, easiestRun has already done so.
+	// Try other runs if there is a symptom or a break to preserve, unless the goal needs the recovery check. For a
+	// stuck cluster, easiestRun has already tried them.
 	if (kept != symptom{} || s.needsBreak) && !kept.needsRecovery {
 		s.shrinkOtherRuns(w, goal, found)
 	}

@@ -54,8 +54,9 @@ type World struct {
 	// prints a nested pointer as an address.
 	//
 	// If State is nil, a search compares snapshots instead. They may differ for harmless reasons, so a difference only
-	// makes Result.Gaps report that the states couldn't be compared. There is one exception: the search fails if the
-	// snapshots consistently show that Restore keeps deleted data. If your machine does that on purpose, set State.
+	// makes Result.Gaps report that the states couldn't be compared. There is one exception: if the snapshots
+	// consistently show that Restore keeps deleted data, the run violates Snapshot Restore, even if no answer is wrong.
+	// If your machine keeps that data on purpose, set State.
 	State func(fsm.StateMachine) string
 	// Model specifies the correct answers of the state machine. It is ignored if its Init is nil. An input is a string:
 	// a request without its session, or "get KEY" for a ReadIndex read. An output is always an fsm.Response. If both
@@ -71,8 +72,8 @@ type World struct {
 	//   - The machine is a *fsm.KV, which has a built-in model. Wrap it in a struct to use your own.
 	//   - A ReadIndex read can't be checked, because the machine has no Get method or Requests lacks "get KEY". If both
 	//     are missing, the reads are skipped without a gap.
-	//   - A request is retried although Retries is not set, is not in Requests, or was abandoned by its client. The
-	//     model is then skipped for the rest of the run.
+	//   - The log has a request that is not in Requests, a request that its client has abandoned, or a retry although
+	//     Retries is not set. The model is then skipped for the rest of the run.
 	Model porcupine.Model
 	// Retries sends Requests in sessions, such as "@u1/3 request" (see fsm.Sessions), and sends some of them again. A
 	// retry must get the same answer as the first attempt, and is not passed to Model. As with Model, the machines get
@@ -96,6 +97,11 @@ type World struct {
 	// options such as PreVote and AsyncStorageWrites. Most runs then inject faults at critical moments, instead of
 	// using Weather and Surprises. A run can last up to twice as long as Events if its coverage is still growing.
 	// Settings that you have changed from Usual are not varied, nor is anything that Begin or Options sets.
+	//
+	// The first 15 runs keep the world's nodes and options, because they give the shortest scripts. With a break, the
+	// first 2,000 do, and they use Weather and Surprises. If any node has lease-based reads, which depend on time, all
+	// runs use Weather and Surprises. If the drivers have a break or switch off a rule, Vary doesn't turn on
+	// AsyncStorageWrites or DurableMachine. It doesn't turn on DurableMachine if Machine is set, either.
 	Vary bool
 	// Fixed names settings that Vary must leave alone even though they have the same value as in Usual: "nodes",
 	// "clients", "events", "weather", "surprises", "compact-after", or a name from the config line of a script, such as
