@@ -18,7 +18,7 @@ func Complete(line string) (from int, words []string) {
 	if before == "" {
 		return from, filterByPrefix(typed, append([]string{versionVerb, configVerb}, verbNames()...))
 	}
-	if slices.ContainsFunc(verbs, func(v Verb) bool { return v.condition != nil && v.condition(line[:from]) }) {
+	if slices.ContainsFunc(verbs, func(v Verb) bool { return v.expectsCondition != nil && v.expectsCondition(line[:from]) }) {
 		return from, filterByPrefix(typed, condition.Completions(typed))
 	}
 	name, rest := firstWord(before)
@@ -32,7 +32,7 @@ func Complete(line string) (from int, words []string) {
 	case i < 0:
 		return from, nil
 	}
-	return from, filterByPrefix(typed, append(withEqualsSign(verbs[i].named), verbs[i].words...))
+	return from, filterByPrefix(typed, append(withEqualsSign(verbs[i].named), verbs[i].keywords...))
 }
 
 // Nearest returns the legal name that a misspelled or unfinished one stands for, or false if there is none. It ignores case.

@@ -33,43 +33,43 @@ func (o sourceText) String() string { return o.kind + " " + o.text }
 // the lesson: a text that the lesson doesn't have at this point, a missing translation, a
 // translation with different numbers or node names, or a second translation of the same
 // text that differs from the first.
-func Translate(lesson *File, words string) (map[string]string, error) {
+func Translate(lesson *File, content string) (map[string]string, error) {
 	texts := sourceTexts(lesson)
 	translations, translatedAt := map[string]string{}, map[string]int{}
-	var open *sourceText // the text whose translation comes next
-	for i, line := range strings.Split(strings.TrimPrefix(words, textfile.ByteOrderMark), "\n") {
+	var pending *sourceText // the text whose translation comes next
+	for i, line := range strings.Split(strings.TrimPrefix(content, textfile.ByteOrderMark), "\n") {
 		n := i + 1
 		line = strings.TrimSpace(line)
 		translated, is := strings.CutPrefix(line, strings.TrimSpace(translationPrefix))
 		translated = strings.TrimSpace(translated)
 		switch {
 		case line == "" || strings.HasPrefix(line, "#"):
-		case !is && open != nil:
-			return nil, fmt.Errorf("line %d: want %q and what stands for %q, got %q", n, translationPrefix, open, line)
+		case !is && pending != nil:
+			return nil, fmt.Errorf("line %d: want %q and what stands for %q, got %q", n, translationPrefix, pending, line)
 		case !is && len(texts) == 0:
 			return nil, fmt.Errorf("line %d: %q stands in no line of the lesson", n, line)
 		case !is && line != texts[0].String():
 			return nil, fmt.Errorf("line %d: %q is not what line %d of the lesson says: %q", n, line, texts[0].line, texts[0])
 		case !is:
-			open, texts = &texts[0], texts[1:]
-		case open == nil:
+			pending, texts = &texts[0], texts[1:]
+		case pending == nil:
 			return nil, fmt.Errorf("line %d: %q stands for nothing", n, line)
 		case translated == "":
-			return nil, fmt.Errorf("line %d: nothing stands for %q", n, open)
-		case !slices.Equal(nodesAndNumbers(open.text), nodesAndNumbers(translated)):
+			return nil, fmt.Errorf("line %d: nothing stands for %q", n, pending)
+		case !slices.Equal(nodesAndNumbers(pending.text), nodesAndNumbers(translated)):
 			return nil, fmt.Errorf("line %d: the nodes and numbers %v of %q became %v in %q",
-				n, nodesAndNumbers(open.text), open.text, nodesAndNumbers(translated), translated)
-		case translatedAt[open.text] > 0 && translations[open.text] != translated:
-			return nil, fmt.Errorf("line %d: %q is %q here, and %q on line %d", n, open.text, translated, translations[open.text], translatedAt[open.text])
+				n, nodesAndNumbers(pending.text), pending.text, nodesAndNumbers(translated), translated)
+		case translatedAt[pending.text] > 0 && translations[pending.text] != translated:
+			return nil, fmt.Errorf("line %d: %q is %q here, and %q on line %d", n, pending.text, translated, translations[pending.text], translatedAt[pending.text])
 		default:
-			translations[open.text], translatedAt[open.text], open = translated, n, nil
+			translations[pending.text], translatedAt[pending.text], pending = translated, n, nil
 		}
 	}
-	if open == nil && len(texts) > 0 {
-		open = &texts[0]
+	if pending == nil && len(texts) > 0 {
+		pending = &texts[0]
 	}
-	if open != nil {
-		return nil, fmt.Errorf("nothing stands for line %d of the lesson: %q", open.line, open)
+	if pending != nil {
+		return nil, fmt.Errorf("nothing stands for line %d of the lesson: %q", pending.line, pending)
 	}
 	return translations, nil
 }

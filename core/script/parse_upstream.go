@@ -82,7 +82,7 @@ var ErrNoVersion = errors.New("the first line, " + versionVerb + " " + version +
 // a Glassraft script: it has a command that etcd/raft's driver rejects, and does not list that rejection as
 // the expected output.
 func (f *File) CheckVersion() error {
-	ours := f.hasGlassraftVerbs()
+	usesOwnVerbs := f.hasGlassraftVerbs()
 	for _, c := range f.Commands {
 		a, is := c.Action.(Answer)
 		if !is || !a.Refused || a.Text == outputOK {
@@ -90,7 +90,7 @@ func (f *File) CheckVersion() error {
 		}
 		// A mismatched output may just be a mistake in one of etcd/raft's scripts, so it counts only if the
 		// script also uses Glassraft's own verbs.
-		if c.Expected == nil || ours && !transcript.Same(*c.Expected, a.Text+"\n") {
+		if c.Expected == nil || usesOwnVerbs && !transcript.Same(*c.Expected, a.Text+"\n") {
 			verb, _ := firstWord(a.Command)
 			return LineError{c.Line, fmt.Errorf("%w; add it, or the file is treated as one of etcd/raft's own scripts, in which this %s does nothing (%s)", ErrNoVersion, verb, a.Text)}
 		}
@@ -102,8 +102,8 @@ func (f *File) CheckVersion() error {
 func (f *File) hasGlassraftVerbs() bool {
 	return slices.ContainsFunc(f.Commands, func(c Command) bool {
 		verb, _ := firstWord(c.Action.String())
-		_, theirs := upstreamArity[verb]
-		return !theirs && verb != core.KindPropose.String()
+		_, isUpstream := upstreamArity[verb]
+		return !isUpstream && verb != core.KindPropose.String()
 	})
 }
 

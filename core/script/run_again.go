@@ -36,7 +36,7 @@ func (r *Runner) replayWithoutBreaks() error {
 	skipped := 0
 	for _, e := range events {
 		err := r.doEvent(e)
-		if err != nil && (r.stopped != nil || r.history.Len() >= history.EventsMax) {
+		if err != nil && (r.stopErr != nil || r.history.Len() >= history.EventsMax) {
 			return err
 		}
 		if err != nil {

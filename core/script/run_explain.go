@@ -23,7 +23,7 @@ func (r *Runner) Explain() {
 
 // explainedBytesMax limits the explanations of one script. Outputs have a separate limit, so that a
 // script behaves the same with and without explanations.
-const explainedBytesMax = runOutputBytesMax
+const explainedBytesMax = scriptOutputBytesMax
 
 // prepareExplanation captures the cluster before an event, and returns a function that explains the
 // event once it is done.
@@ -37,20 +37,20 @@ func (r *Runner) prepareExplanation() func(core.Event, core.Effects) {
 		if core.Silent(e, effects) && !r.singleEvent {
 			return
 		}
-		beat, routine := false, false
+		isHeartbeat, routine := false, false
 		if r.printer.Brief {
-			beat, routine = r.classifyHeartbeat(e, effects, before)
+			isHeartbeat, routine = r.classifyHeartbeat(e, effects, before)
 		}
 		if routine {
-			r.heartbeats++
+			r.omittedHeartbeats++
 			return
 		}
 		sentence := view.Explain(e, effects, before, r.frames.latest).Sentence
-		if beat && r.heartbeatSentences[sentence] {
-			r.heartbeats++
+		if isHeartbeat && r.heartbeatSentences[sentence] {
+			r.omittedHeartbeats++
 			return
 		}
-		if beat {
+		if isHeartbeat {
 			r.heartbeatSentences[sentence] = true
 		}
 		if r.printer.Brief { // nothing else in a run's output shows the time of an event
@@ -114,10 +114,10 @@ func isHeartbeatType(t raftpb.MessageType) bool {
 // summariseHeartbeats adds a line with the number of heartbeat events that the current command didn't
 // explain.
 func (r *Runner) summariseHeartbeats() {
-	if r.heartbeats > 0 {
-		r.addExplanation("Heartbeats and their responses: " + english.Count(r.heartbeats, "event"))
+	if r.omittedHeartbeats > 0 {
+		r.addExplanation("Heartbeats and their responses: " + english.Count(r.omittedHeartbeats, "event"))
 	}
-	r.heartbeats = 0
+	r.omittedHeartbeats = 0
 	clear(r.heartbeatSentences)
 }
 

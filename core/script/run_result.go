@@ -35,11 +35,11 @@ func (r *Runner) Run() Result {
 	var result Result
 	var outputs []string
 	for _, c := range r.file.Commands[:r.next] {
-		stated := ""
+		expected := ""
 		if c.Expected != nil {
-			stated = *c.Expected
+			expected = *c.Expected
 		}
-		outputs = append(outputs, stated)
+		outputs = append(outputs, expected)
 	}
 	for {
 		o, more := r.Step()

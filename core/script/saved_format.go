@@ -77,11 +77,11 @@ func hasFingerprint(id history.EventID) bool {
 
 // appendSeek appends a line that moves to the event place. It first appends the fingerprint of last, the
 // most recently written event, unless that already has one.
-func appendSeek(text []byte, h *history.History, last, place history.EventID) []byte {
+func appendSeek(text []byte, h *history.History, last, target history.EventID) []byte {
 	if !hasFingerprint(last) {
 		text = appendFingerprint(text, h, last)
 	}
-	return fmt.Appendf(text, "%s %d\n", seekKeyword, place)
+	return fmt.Appendf(text, "%s %d\n", seekKeyword, target)
 }
 
 func appendFingerprint(text []byte, h *history.History, id history.EventID) []byte {

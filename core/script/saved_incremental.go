@@ -14,8 +14,8 @@ import (
 // that each save costs only as much as the new events. Load reads the result
 // like that of Save.
 type Saver struct {
-	h    *history.History
-	done history.EventID // the last event that has been written to flushed or tail
+	h           *history.History
+	lastWritten history.EventID // the last event that has been written to flushed or tail
 
 	// flushed is the compressed text so far. It ends at a byte boundary, so that more data can follow.
 	// sum and length are the checksum and length of the uncompressed text.
@@ -45,15 +45,15 @@ func NewSaver(h *history.History) *Saver {
 
 // Bytes returns the current history in the format of Save.
 func (s *Saver) Bytes() []byte {
-	for int(s.done) < s.h.Len() {
-		s.tail = appendEvent(s.tail, s.h, s.done+1)
-		s.done++
+	for int(s.lastWritten) < s.h.Len() {
+		s.tail = appendEvent(s.tail, s.h, s.lastWritten+1)
+		s.lastWritten++
 		if len(s.tail) >= tailBytesMax {
 			s.flush()
 		}
 	}
 	size := len(s.tail)
-	s.tail = appendSeek(s.tail, s.h, s.done, s.h.At())
+	s.tail = appendSeek(s.tail, s.h, s.lastWritten, s.h.At())
 	last := s.tail
 	s.tail = s.tail[:size]
 

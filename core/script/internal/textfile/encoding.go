@@ -36,38 +36,38 @@ func isASCIIText(c byte) bool { return c >= ' ' && c <= '~' || c == '\t' || c ==
 
 // Decode returns the text of a file without its byte order mark. isText is false for binary data. The text may contain
 // bytes that are not UTF-8.
-func Decode(content string) (text string, as Encoding, isText bool) {
-	as, text = detectEncoding(content), content
-	if as.utf16 {
+func Decode(content string) (text string, enc Encoding, isText bool) {
+	enc, text = detectEncoding(content), content
+	if enc.utf16 {
 		units := make([]uint16, len(content)/2)
 		for i := range units {
 			high, low := content[2*i+1], content[2*i]
-			if as.bigEndian {
+			if enc.bigEndian {
 				high, low = low, high
 			}
 			units[i] = uint16(high)<<8 | uint16(low)
 		}
 		text = string(utf16.Decode(units))
 	}
-	text, as.hasBOM = strings.CutPrefix(text, ByteOrderMark)
-	if strings.Contains(text, "\x00") || as.utf16 && as.Encode(text) != content {
-		return "", as, false
+	text, enc.hasBOM = strings.CutPrefix(text, ByteOrderMark)
+	if strings.Contains(text, "\x00") || enc.utf16 && enc.Encode(text) != content {
+		return "", enc, false
 	}
-	return text, as, true
+	return text, enc, true
 }
 
 // Encode is the inverse of Decode.
-func (as Encoding) Encode(text string) string {
-	if as.hasBOM {
+func (enc Encoding) Encode(text string) string {
+	if enc.hasBOM {
 		text = ByteOrderMark + text
 	}
-	if !as.utf16 {
+	if !enc.utf16 {
 		return text
 	}
 	var b strings.Builder
 	for _, unit := range utf16.Encode([]rune(text)) {
 		high, low := byte(unit>>8), byte(unit)
-		if !as.bigEndian {
+		if !enc.bigEndian {
 			high, low = low, high
 		}
 		b.WriteByte(high)

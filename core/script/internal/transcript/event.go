@@ -13,15 +13,15 @@ import (
 
 // PrintEvent prints an event and its effects. around must be the result of calling DescribeEvent before the
 // event.
-func (p *Printer) PrintEvent(e core.Event, effects core.Effects, around EventText) {
+func (p *Printer) PrintEvent(e core.Event, effects core.Effects, text EventText) {
 	if !p.Brief && !hasLostMessage(effects) {
-		p.Printf("%s", around.intro)
+		p.Printf("%s", text.intro)
 	}
 	for _, fx := range effects {
 		p.printEffect(e, fx)
 	}
 	if !p.Brief {
-		p.Printf("%s", around.closingText(effects))
+		p.Printf("%s", text.closingText(effects))
 		p.printSentIDs(effects)
 	}
 }
@@ -70,7 +70,7 @@ func (p *Printer) printEffect(e core.Event, fx core.Effect) {
 			p.Printf("lost (%v): %s\n", fx.Reason, fx.Message.Describe())
 		}
 	case core.MessageSent:
-		if _, byHand := e.(core.SendSnapshot); byHand {
+		if _, isManual := e.(core.SendSnapshot); isManual {
 			p.Printf("%s\n", fx.Message.Describe())
 		}
 	default:
