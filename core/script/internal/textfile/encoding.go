@@ -15,8 +15,8 @@ type Encoding struct {
 	hasBOM    bool // the file begins with a byte order mark
 }
 
-// detectEncoding recognises UTF-16 by its byte order mark or, without one, by the zero byte next to a first
-// character in ASCII.
+// detectEncoding recognises UTF-16 by its byte order mark. Without one, it relies on the first character being ASCII,
+// which in UTF-16 has a zero byte.
 func detectEncoding(content string) Encoding {
 	if len(content) < 2 {
 		return Encoding{}

@@ -11,8 +11,7 @@ import (
 	"glassraft/core"
 )
 
-// PrintEvent prints an event and its effects. around must be the result of calling DescribeEvent before the
-// event.
+// PrintEvent prints an event and its effects. text must be the result of calling DescribeEvent before the event.
 func (p *Printer) PrintEvent(e core.Event, effects core.Effects, text EventText) {
 	if !p.Brief && !hasLostMessage(effects) {
 		p.Printf("%s", text.intro)
@@ -98,13 +97,13 @@ func readyBytes(rd raft.Ready) int {
 	return bytes
 }
 
-// effectVisibility says in which scripts an effect is printed as a trace line.
+// effectVisibility says in which scripts an effect is printed as a line of its own, in the format of core.AppendTrace.
 type effectVisibility uint8
 
 const (
-	neverShown             effectVisibility = iota // the printed Ready or the library's log lines already show the effect
-	alwaysShown                                    // no command of etcd/raft's scripts causes the effect
-	shownUnlessInteraction                         // etcd/raft's scripts don't print the effect
+	neverShown             effectVisibility = iota // the printed Ready or etcd/raft's log lines already show it
+	alwaysShown                                    // etcd/raft's own test scripts never cause it
+	shownUnlessInteraction                         // it occurs in interaction scripts, but rafttest doesn't print it
 )
 
 var effectVisibilities = map[core.EffectKind]effectVisibility{
@@ -142,8 +141,9 @@ var effectVisibilities = map[core.EffectKind]effectVisibility{
 // the event, which consumes the message or operation that they describe.
 type EventText struct{ intro, outro string }
 
-// closingText returns the text to print after the effects. It takes the responses from the completed
-// operation, because a driver with a break may have changed them.
+// closingText returns the text to print after the effects. For a thread's operation, it lists the responses of the
+// completed operation instead of those computed earlier, because a break (an injected driver bug) may have changed
+// them.
 func (a EventText) closingText(effects core.Effects) string {
 	if done, is := effects.First(core.KindOperationDone).(core.OperationDone); is && a.outro != "" {
 		return responsesText(done.Operation)
@@ -176,8 +176,8 @@ func messageText(c *core.Cluster, id core.MsgID) string {
 	return m.Describe() + "\n"
 }
 
-// operationText returns a thread's next operation, followed by the responses that
-// wait for it.
+// operationText describes the next operation of a node's append or apply thread, and the responses that are sent once
+// it completes.
 func operationText(c *core.Cluster, id core.NodeID, apply bool) EventText {
 	n, err := c.Node(id)
 	if err != nil {

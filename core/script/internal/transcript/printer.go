@@ -7,17 +7,16 @@ import (
 	"glassraft/core"
 )
 
-// Printer collects a command's output in the format of etcd/raft's interaction tests: the library's log
-// lines, and messages and Readys in the library's own notation. Effects that only Glassraft has are
-// printed as in a trace.
+// Printer collects a command's output in rafttest's format: etcd/raft's log lines, and messages and Readys as etcd/raft
+// describes them. Effects that only Glassraft has are printed in the format of core.AppendTrace.
 type Printer struct {
 	text      *strings.Builder
-	explained *strings.Builder // the text including explanations; nil without them
-	// Level is the lowest level of the library's log lines that is printed.
+	explained *strings.Builder // the text including explanations; nil unless Explain was called
+	// Level is the lowest level of etcd/raft's log lines that is printed.
 	Level core.LogLevel
 	// Quiet omits everything but what is printed with Write.
 	Quiet bool
-	// Interaction is set for etcd/raft's scripts. It omits output that their driver doesn't print.
+	// Interaction is set for interaction scripts. It omits output that rafttest doesn't print.
 	Interaction bool
 	// Brief is set during run commands. It omits messages and Readys.
 	Brief     bool
@@ -30,8 +29,8 @@ func NewPrinter(interaction bool) Printer {
 	return Printer{text: &strings.Builder{}, Interaction: interaction}
 }
 
-// Start begins the output of a command, which may have bytesMax bytes. It discards any output that a command which
-// panicked has left over.
+// Start begins the output of a command, which is limited to bytesMax bytes. If the previous command panicked before
+// Take, its output is discarded.
 func (p *Printer) Start(bytesMax int) {
 	p.text.Reset()
 	p.bytesLeft, p.full = bytesMax, false
@@ -40,7 +39,7 @@ func (p *Printer) Start(bytesMax int) {
 // Full reports whether output of the current command was omitted because of the limit.
 func (p *Printer) Full() bool { return p.full }
 
-// Explain makes the printer keep a second text, which includes explanations.
+// Explain makes the printer keep a second copy of the output, to which WriteExplained adds explanations of the events.
 func (p *Printer) Explain() { p.explained = &strings.Builder{} }
 
 // Explains reports whether Explain was called.
