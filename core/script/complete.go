@@ -35,7 +35,8 @@ func Complete(line string) (from int, words []string) {
 	return from, filterByPrefix(typed, append(withEqualsSign(verbs[i].named), verbs[i].keywords...))
 }
 
-// Nearest returns the legal name that a misspelled or unfinished one stands for, or false if there is none. It ignores case.
+// Nearest returns the name in legal that a misspelled or unfinished name probably means, or false if none is close. It
+// ignores case.
 func Nearest(name string, legal []string) (string, bool) { return syntax.Nearest(name, legal) }
 
 // withEqualsSign appends an equals sign to each name.

@@ -30,27 +30,24 @@ const (
 //	node       = "S1" ... "S25" | "every" | "any" | "leader" .
 //	value      = 3 | S1 | none | true | word | "text" | [1 1 2] | 1.5s .
 //
-// Subjects returns the subjects and the values that each can be compared with. "is"
-// means "=". Only numbers and times can be compared with < and >, and only
-// true-or-false subjects can be used without an operator.
+// A subject is a variable of the cluster or of a node, such as S1.term. The function Subjects lists the subjects and
+// their possible values. "is" means "=". Only numbers and times can be compared with < and >, and only true-or-false
+// subjects can be used without an operator.
 //
 //	leader = S2 and S2.term >= 3
 //	every.commit >= leader.commit and safe
 //	S1.log = [1 1 2] or not any.value(x) = "5 apples"
 //
-// S1 is the node with that name, and leader is the node that leads the highest term.
-// every and any mean the nodes that are up, except in every.panic and any.panic, where
-// they mean all nodes. With every, the comparison must hold for each of them; with any,
-// for at least one. If both sides use these words, the left one is evaluated first:
-// any.commit >= every.last means that a single node has committed as much as every
-// node's log holds, and every.log = every.log means that all logs are equal.
+// The prefix before the dot selects nodes. "leader" is the leader with the highest term. With "every", the comparison
+// must hold for all nodes that are up, and with "any", for at least one of them. (every.panic and any.panic also
+// include the nodes that are down.) If both sides have such a quantifier, the left one is the outer one: any.commit >=
+// every.last means that some node's commit index is at least the last index of every node, and every.log = every.log
+// means that all logs are equal.
 //
-// A comparison with a missing value is always false: the node does not exist, there is
-// no leader, no node is up for every and any, or the node has no such value. A node
-// that is down has applied nothing, and only a leader has a match. Therefore S1.applied
-// != 3 and not S1.applied = 3 differ while S1 is down: the first is false and the
-// second true. In contrast, none is an ordinary value, for example for a node that has
-// not voted or a key without a value.
+// A comparison with a missing value is always false. A value is missing if the node does not exist, if there is no
+// leader, if no node is up for "every" or "any", or if the node has no such value. For example, a node that is down has
+// no applied index, and only a leader has match indexes. So while S1 is down, "S1.applied != 3" is false, but "not
+// S1.applied = 3" is true. In contrast, none is an ordinary value, such as the vote of a node that has not voted.
 type Condition condition.Condition
 
 func (c Condition) internal() condition.Condition { return condition.Condition(c) }
@@ -89,14 +86,14 @@ type Situation struct {
 	// only if the condition depends on it, but perhaps more than once.
 	Look       func() *view.Frame
 	Violations []check.Violation
-	// Linearizable checks whether the answers to requests are linearizable. The check is expensive, so it
-	// is called only if the condition depends on it. If it is nil, the answers count as linearizable.
+	// Linearizable checks whether the responses to client requests are linearizable. The check is expensive, so it is
+	// called only if the condition depends on it. If it is nil, the responses count as linearizable.
 	Linearizable func() check.Verdict
 	// Past is the checker that provides counters of the run so far, such as the number of split votes. If
 	// it is nil, all counters are zero.
 	Past *check.Checker
-	// Recovery returns the result of recovery.Check, and is called only if the condition depends on it. If it is nil, the subjects
-	// recovers and recovery have no value.
+	// Recovery returns the result of recovery.Check, and is called only if the condition depends on it. If it is nil,
+	// the subjects "recovers" and "recovery" have no value.
 	Recovery func() recovery.Verdict
 
 	cluster *core.Cluster // if set, value(KEY) reads this cluster's state machines instead of the frame
@@ -145,19 +142,19 @@ func (c Condition) LastNode() core.NodeID { return c.internal().LastNode() }
 // Mentions reports whether the condition uses one of these subjects, named without node or argument: "term", "in-flight".
 func (c Condition) Mentions(subjects ...string) bool { return c.internal().Mentions(subjects...) }
 
-// AboutSafety reports whether the condition depends on the checks of Raft's guarantees.
+// AboutSafety reports whether the condition depends on the checks of Raft's safety properties.
 func (c Condition) AboutSafety() bool { return c.internal().AboutSafety() }
 
-// AboutRecovery reports whether the condition asks if the cluster would work again.
+// AboutRecovery reports whether the condition asks if the cluster would recover once the faults stop.
 func (c Condition) AboutRecovery() bool { return c.internal().AboutRecovery() }
 
-// AboutSteps reports whether the condition depends on the checks of single steps: it names one of check.StepRules, or
-// counts violations of any kind.
+// AboutSteps reports whether the condition depends on the checks of each decision that a node makes
+// (core.Config.CheckSteps). It does if it names one of check.StepRules, or counts violations of any kind. These steps
+// are unrelated to the steps of a lesson.
 func (c Condition) AboutSteps() bool { return c.internal().AboutSteps() }
 
-// Fixed returns a warning for each comparison whose result is constant, or nearly so, with the reason:
-// "safe = safe can never fail: both sides are the same". S1.term >= 0 is not one of them: a comparison
-// with a missing value is false, so it fails if there is no S1.
+// Fixed returns a warning for each comparison whose result is constant, or nearly so, such as "safe = safe can never
+// fail: both sides are the same". S1.term >= 0 gets no warning, because it is false if S1 doesn't exist.
 func (c Condition) Fixed() []string { return c.internal().Fixed() }
 
 // Subject describes a variable of conditions, such as S1.term or leader.

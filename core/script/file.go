@@ -18,11 +18,12 @@ import (
 // "config name=value ..." may follow before the first command. They set values
 // that differ from core.BaseConfig.
 //
-// After a command there may be a line ---- and then, up to the next empty line, the command's expected
-// output. Output that contains empty lines is written between two lines ---- and another two lines
-// ----. All of this is as in etcd/raft's interaction scripts. A file without the line "glassraft 1" is
-// one of those scripts, and runs as in etcd/raft's tests (see InteractionConfig and parse_upstream.go).
-// Lines of the form "subtest NAME" and "subtest end" may group its commands.
+// A command may be followed by the line "----" and the command's expected output, which ends at the next empty line. An
+// output that contains empty lines instead has two "----" lines before it and two after it. This is the format of
+// etcd/raft's interaction scripts.
+//
+// A file without the line "glassraft 1" is an interaction script, and runs as in rafttest (see InteractionConfig and
+// parse_upstream.go). Its commands may be grouped by the lines "subtest NAME" and "subtest end".
 
 // BytesMax is the maximum size of a script. Scripts written by hand are far smaller.
 const BytesMax = 4 << 20
@@ -46,7 +47,7 @@ type Command struct {
 	Comment  string // the comment lines (#) before the command, with their newlines
 	Action   Action
 	Expected *string // the expected output; nil if the script states none
-	You      bool    // the command is the reader's move, for which the page waits; runners ignore this
+	You      bool    // the command has the prefix "you": the web app waits for the reader; a Runner doesn't
 
 	// end and outputEnd are the indexes in File.lines of the line after the command and the line after its
 	// expected output.
@@ -84,11 +85,10 @@ func (f *File) Events() []core.Event {
 	return events
 }
 
-// InteractionConfig returns the configuration for etcd/raft's interaction scripts.
-// It has the options of etcd/raft's tests (rafttest's raftConfigStub) and a
-// durable machine that accepts any text. Its driver creates a snapshot whenever
-// raft asks for one, doesn't report snapshots, and sends the threads' responses to
-// their own node through the network.
+// InteractionConfig returns the configuration for etcd/raft's interaction scripts. It has rafttest's options
+// (raftConfigStub), and a durable state machine that accepts any text. As in rafttest, the driver creates a snapshot
+// whenever raft asks for one, and never calls ReportSnapshot. The responses of a node's append and apply threads return
+// to the node through the network.
 func InteractionConfig() core.Config {
 	c := core.BaseConfig()
 	c.Machine = core.MachineAppender
@@ -110,7 +110,8 @@ type LineError struct {
 func (e LineError) Error() string { return fmt.Sprintf("script:%d: %v", e.Line, e.Err) }
 func (e LineError) Unwrap() error { return e.Err }
 
-// Format returns a run as a script. Parse returns the same run.
+// Format returns a script with a configuration and one command for each event. Parsing it gives the same configuration
+// and events.
 func Format(config core.Config, events []core.Event) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s %s\n%s%v\n", versionVerb, version, configVerb, config)
@@ -120,9 +121,8 @@ func Format(config core.Config, events []core.Event) string {
 	return b.String()
 }
 
-// String returns the script's commands without their expected outputs. Parse
-// returns the same commands. Commands that do nothing, or that exist only in
-// etcd/raft's scripts, become comments.
+// String returns the script's commands without their expected outputs, in a form that Parse reads back. Commands of
+// type Answer become comments.
 func (f *File) String() string {
 	var b strings.Builder
 	b.WriteString(Format(f.Config, nil))
@@ -139,9 +139,9 @@ func (f *File) String() string {
 	return b.String() + f.Closing
 }
 
-// WithOutputs returns the script's text with the given outputs, one for each command, in place of the
-// expected ones that differ. It omits outputs that have become empty. Everything else is preserved,
-// including the line endings.
+// WithOutputs returns the script's text with updated expected outputs. outputs must have one element for each command.
+// An expected output that differs from its element is replaced by it, or removed if the element is empty. Everything
+// else is preserved, including the line endings.
 func (f *File) WithOutputs(outputs []string) string {
 	var b strings.Builder
 	at := 0

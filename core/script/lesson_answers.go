@@ -6,8 +6,8 @@ import (
 	"glassraft/core/internal/syntax"
 )
 
-// checkQuestion checks the answers to a question at the end of its step: before the next text
-// or question, or at the end of the script.
+// checkQuestion is called after each command. If the command was the last one of a step that began with a question, it
+// checks the conditions of the answers (Choice.So).
 func (r *Runner) checkQuestion() error {
 	if next := r.Next(); next != nil && !Speaks(next.Action) {
 		return nil

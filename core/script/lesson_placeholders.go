@@ -7,10 +7,10 @@ import (
 	"glassraft/core/say"
 )
 
-// Texts and questions can contain values from the run: in "S1 leads term {S1.term}", the braces
-// are replaced with the value of S1.term at that moment. They can contain any subject of
-// conditions that refers to one node, to the cluster, or to every node if all have the same value.
-// If the text in braces is something else, or the value is missing, it stays as it is.
+// The texts of a lesson can contain placeholders: in "S1 leads term {S1.term}", the part in braces is replaced with the
+// current value of S1.term. A placeholder can be any subject (see Condition) of one node or of the cluster. It can also
+// have the prefix "every", if all nodes have the same value. If the braces contain anything else, or the value is
+// missing, the placeholder is left unchanged.
 
 // withValues fills in the placeholders of a text with the run's current values.
 func (r *Runner) withValues(text string) string {
@@ -26,7 +26,7 @@ func (r *Runner) withValues(text string) string {
 	})
 }
 
-// Named returns the subjects of a text's placeholders, such as {S1.term}, as conditions write them.
+// Named returns the subjects that a text's placeholders refer to. For "S1 leads term {S1.term}", it returns "S1.term".
 func Named(text string) []string {
 	var named []string
 	for part := range strings.SplitSeq(text, "{") {

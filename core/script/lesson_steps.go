@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// Links identify a step of a lesson by its name, which must stay the same when the lesson changes. Unnamed
-// steps are numbered, skipping the named ones, so a step that is inserted later needs a name. If a step is
-// removed, give the next step its previous number as an explicit name: the numbering continues from there.
+// Links identify a step of a lesson by its name, so names must stay the same when the lesson changes. Unnamed steps get
+// consecutive numbers as names, and named steps are not counted. So if you insert a step, name it. If you remove step
+// 4, write "step 5" above the step that followed it: a numeric name also sets the counter.
 
 const stepNameMax = 40
 

@@ -8,9 +8,9 @@ import (
 	"glassraft/core/script/internal/textfile"
 )
 
-// The translation of a lesson is in a separate file next to it. That file lists all texts of the lesson in
-// order, as the page shows them. Each text takes two lines: its kind with the original, and then "=" with
-// the translation. Empty lines and lines that start with # are ignored.
+// The translation of a lesson is in a separate file next to it. That file lists all texts of the lesson, in the order
+// in which the web app shows them. Each text takes two lines: its kind (such as "say") and the original, and then "="
+// and the translation. Empty lines and lines that start with # are ignored.
 //
 //	say One node waits.
 //	= Ein Knoten wartet.
@@ -27,12 +27,13 @@ type sourceText struct {
 
 func (o sourceText) String() string { return o.kind + " " + o.text }
 
-// Translate returns the translation of each text of a lesson: titles, goals, sections, sources,
-// paragraphs, questions, answers with their explanations, and all texts of a task or a challenge.
-// Its errors name the first line that doesn't match
-// the lesson: a text that the lesson doesn't have at this point, a missing translation, a
-// translation with different numbers or node names, or a second translation of the same
-// text that differs from the first.
+// Translate parses the content of a lesson's translation file (see Words), and returns a map from each original text to
+// its translation. The texts are titles, goals, section headings, references, paragraphs, questions, answers with their
+// explanations, and the texts of try commands and challenges.
+//
+// An error names the first line that doesn't match the lesson. The line may have a text that the lesson doesn't have at
+// this point, lack a translation, change the numbers or node names, or translate a repeated text differently than
+// before.
 func Translate(lesson *File, content string) (map[string]string, error) {
 	texts := sourceTexts(lesson)
 	translations, translatedAt := map[string]string{}, map[string]int{}

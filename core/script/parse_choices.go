@@ -14,12 +14,12 @@ const (
 	answerSeparator = " | "
 	// whyPrefix starts the line that explains the answer above it.
 	whyPrefix = "why "
-	// lessonWord starts the line between a question and its answers that names the lesson that teaches the answer.
+	// lessonWord starts an optional line below a question, such as "lesson first-election"; see Ask.Lesson.
 	lessonWord = "lesson"
 )
 
-// isInAnswerCondition reports whether the given start of a line is an answer of an ask command, up to and
-// including the " | " that precedes its condition.
+// isInAnswerCondition reports whether before, the beginning of a line, is an answer that has reached its condition, as
+// in " + yes | ".
 func isInAnswerCondition(before string) bool {
 	words, _, hasSeparator := strings.Cut(before, answerSeparator)
 	if !hasSeparator {
@@ -30,7 +30,7 @@ func isInAnswerCondition(before string) bool {
 	return isIndented && isAnswerMark(mark) && text != ""
 }
 
-// isAnswerMark reports whether a word starts a wrong answer or a right one.
+// isAnswerMark reports whether a word is the mark of a wrong answer (-) or a right one (+).
 func isAnswerMark(word string) bool { return word == "-" || word == "+" }
 
 func parseAsk(a *args) Action {

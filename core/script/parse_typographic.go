@@ -9,8 +9,9 @@ import (
 	"glassraft/core/internal/syntax"
 )
 
-// diagnoseTypography improves the error err of the statement at line start, if the statement would be
-// valid with ASCII characters or a lower-case verb. Otherwise it returns err.
+// diagnoseTypography returns a more helpful error than err if the statement at index start probably failed because of
+// how it was typed: with typographic quotes or dashes, enclosed in quotes, or with capitals in its verb. Otherwise it
+// returns err.
 func (p *fileParser) diagnoseTypography(start int, err error) error {
 	var plain []string
 	for i := start; p.line(i) != ""; i++ {

@@ -14,12 +14,12 @@ import (
 	"glassraft/core/script/internal/transcript"
 )
 
-// This file imitates how etcd/raft's own driver of interaction scripts (package rafttest) handles invalid
-// commands. An error that the driver prints as output is output in Glassraft, too. An error that fails the
-// driver's test is a parse error in Glassraft.
+// This file imitates how rafttest handles invalid commands in interaction scripts. If rafttest prints an error as the
+// command's output, so does Glassraft (see args.refuse). If an error makes rafttest fail the test, it is a parse error
+// in Glassraft.
 
-// upstreamArity is the number of positional arguments that etcd/raft's driver reads for each of these
-// verbs. The driver ignores any further ones, and unknown named arguments.
+// upstreamArity is the number of positional arguments that rafttest reads for each of these verbs. rafttest ignores
+// further ones, and unknown named arguments.
 var upstreamArity = map[string]int{
 	"add-nodes":                       1,
 	"campaign":                        1,
@@ -50,7 +50,7 @@ type subtest struct {
 	line int
 }
 
-// parseSubtest reads the line that begins or ends a subtest. Like the driver, it checks the names: a
+// parseSubtest reads the line that begins or ends a subtest. Like rafttest, it checks the names: a
 // subtest nested in "a" must be called "a/NAME". The commands run as if the line were not there.
 func (p *fileParser) parseSubtest(words []string) error {
 	outer := ""
@@ -78,9 +78,8 @@ func (p *fileParser) parseSubtest(words []string) error {
 // ErrNoVersion is returned for a Glassraft script that lacks the line "glassraft 1".
 var ErrNoVersion = errors.New("the first line, " + versionVerb + " " + version + ", is missing")
 
-// CheckVersion returns ErrNoVersion if the file was parsed as one of etcd/raft's scripts, but is evidently
-// a Glassraft script: it has a command that etcd/raft's driver rejects, and does not list that rejection as
-// the expected output.
+// CheckVersion returns ErrNoVersion if the file was parsed as an interaction script, but is evidently a Glassraft
+// script: it has a command that rafttest rejects, and does not list that rejection as the expected output.
 func (f *File) CheckVersion() error {
 	usesOwnVerbs := f.hasGlassraftVerbs()
 	for _, c := range f.Commands {
@@ -98,7 +97,7 @@ func (f *File) CheckVersion() error {
 	return nil
 }
 
-// hasGlassraftVerbs reports whether the script has a command that etcd/raft's driver doesn't know.
+// hasGlassraftVerbs reports whether the script has a command that rafttest doesn't know.
 func (f *File) hasGlassraftVerbs() bool {
 	return slices.ContainsFunc(f.Commands, func(c Command) bool {
 		verb, _ := firstWord(c.Action.String())
@@ -107,7 +106,7 @@ func (f *File) hasGlassraftVerbs() bool {
 	})
 }
 
-// splitUpstreamValue splits a value as the driver does: (a, b) is two values.
+// splitUpstreamValue splits a value as rafttest does: (a, b) is two values.
 func splitUpstreamValue(value string) []string {
 	inner, open := strings.CutPrefix(value, "(")
 	inner, closed := strings.CutSuffix(inner, ")")
@@ -121,7 +120,7 @@ func splitUpstreamValue(value string) []string {
 	return values
 }
 
-// parseUpstreamChange parses a configuration change as the driver does: the first line
+// parseUpstreamChange parses a configuration change as rafttest does: the first line
 // contains named arguments, and the changes are on the following lines.
 func (a *args) parseUpstreamChange() core.Event {
 	e := core.ProposeConfChange{Node: a.node("node")}
@@ -163,8 +162,8 @@ func (a *args) setUpstreamChangeOption(change *core.ConfChange, name, value stri
 	}
 }
 
-// validateUpstreamAddNodes records the driver's output for the cases in which it adds no nodes: their number
-// is 0, or they would have voters or content but an empty log.
+// validateUpstreamAddNodes records rafttest's output for the cases in which it adds no nodes: the count is 0, or the
+// nodes would start from a snapshot whose index is not above 1.
 func (a *args) validateUpstreamAddNodes(e core.AddNodes) {
 	bootstrap := len(e.Voters)+len(e.Learners) > 0 || e.Content != "" || e.Index > 0
 	switch {

@@ -9,9 +9,9 @@ import (
 	"glassraft/core/history"
 )
 
-// replayWithoutBreaks replays the events of the current run from the beginning, on a branch where every
-// driver keeps its contract and every rule is on. It skips events that are impossible there; most of them deliver messages
-// that only the broken driver sent.
+// replayWithoutBreaks implements the again command. It replays the current run from the beginning on a new branch,
+// without any breaks and with every rule switched on. It skips the events that are impossible on that branch. Most of
+// these deliver messages that only the buggy driver sent.
 func (r *Runner) replayWithoutBreaks() error {
 	var restored []string
 	nodes := r.cluster().Nodes()

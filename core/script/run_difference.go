@@ -17,8 +17,8 @@ type Difference struct {
 	Err  error // the command's error; nil if only the output differs
 	// Output is what the command printed, without explanations.
 	Output string
-	// Stack says where a panic happened that the command's error stands for, or that keeps a node down; see
-	// core.Node.DownStack. It is "" if there is none.
+	// Stack is the stack trace of the panic that caused Err or, failing that, of a panic that took a node down (see
+	// core.Node.DownStack). It is "" if there is none.
 	Stack string
 
 	expected string // the output that the script states
@@ -33,8 +33,8 @@ func (d Difference) String() string {
 	return fmt.Sprintf("line %d: %s", d.Line, text)
 }
 
-// Diff returns the first lines that differ: the expected ones after "-", the actual ones after "+". There
-// are none if Err is set. The lines of Stack follow.
+// Diff returns the first lines of output that differ, with "-" before the expected lines and "+" before the actual
+// ones. It omits them if Err is set. If there is a Stack, it appends it.
 func (d Difference) Diff() string {
 	text := ""
 	if d.Err == nil {

@@ -37,7 +37,7 @@ func (r *Runner) showLog(id core.NodeID) error {
 	return nil
 }
 
-// showStatus prints a leader's progress of each node. It prints nothing for other roles.
+// showStatus prints the Progress that a leader tracks for each node. It prints nothing if the node isn't a leader.
 func (r *Runner) showStatus(id core.NodeID) error {
 	n, err := r.cluster().Node(id)
 	if err != nil {

@@ -16,14 +16,16 @@ import (
 
 // These constants define the format of saved histories, which docs/formats.md describes.
 //
-// Four things keep old runs opening when the code changes:
+// A saved history is a list of lines: events, seeks ("at N", which moves to the Nth event of the file) and fingerprints
+// (hashes of the effects so far). Four things ensure that old files still load correctly after the code changes:
 //
-//   - Saved text names every value that differs from core.BaseConfig and core.BaseClient, which never change. So the defaults may.
-//   - Each latency, timeout and loss is computed from the seed and from what it belongs to, such as one message. So one more
-//     random choice changes none of the others.
-//   - A run names its engine, and core.Corrected knows the events that a corrected fault affected.
-//   - The fingerprints of what the cluster did catch any other difference. They leave out explanations and log lines, so
-//     those may change.
+//   - A file lists every option that differs from core.BaseConfig and core.BaseClient, which never change. So
+//     core.Defaults is free to change.
+//   - Each random latency, timeout and loss depends only on the seed and on what it is for, such as one message. So
+//     adding a random choice doesn't change the others.
+//   - A file records the version of the simulator (core.Engine), and core.Corrected recognises the events that a bug in
+//     that version affected.
+//   - The fingerprints detect any other difference. They don't cover explanations and log lines, which may be reworded.
 
 const (
 	saveMagic          = "glassraft history"
@@ -32,8 +34,9 @@ const (
 	seekKeyword        = "at"
 	fingerprintKeyword = "fingerprint"
 
-	// fingerprintInterval is the maximum number of events between two fingerprints. They are denser at
-	// the start, so that a short run that diverges isn't lost completely.
+	// fingerprintInterval is the maximum number of events between two fingerprints. After a mismatch, loading keeps
+	// only the events up to the previous fingerprint. Fingerprints are therefore denser at the start, so that a short
+	// run isn't lost completely.
 	fingerprintInterval = 32
 
 	// SaveBytesMax is the maximum size of a saved history, both compressed and
@@ -55,8 +58,8 @@ func appendHeader(text []byte, config core.Config) []byte {
 	return fmt.Appendf(text, "%s %d\n%s%v\n", engineKeyword, core.Engine, configVerb, config)
 }
 
-// appendEvent appends an event's line, preceded by a seek if its parent is not the previous event. A
-// fingerprint follows if hasFingerprint says so, and at the end of every branch.
+// appendEvent appends an event's line, preceded by a seek if its parent is not the previous event. A fingerprint
+// follows if hasFingerprint says so. (appendSeek adds the fingerprint at the end of a branch.)
 func appendEvent(text []byte, h *history.History, id history.EventID) []byte {
 	if parent := h.Parent(id); parent != id-1 {
 		text = appendSeek(text, h, id-1, parent)
@@ -75,8 +78,8 @@ func hasFingerprint(id history.EventID) bool {
 	return id%fingerprintInterval == 0 || id < fingerprintInterval && id&(id-1) == 0
 }
 
-// appendSeek appends a line that moves to the event place. It first appends the fingerprint of last, the
-// most recently written event, unless that already has one.
+// appendSeek appends a line that moves to the event target. It first appends the fingerprint of last, the most recently
+// written event, unless last already has one.
 func appendSeek(text []byte, h *history.History, last, target history.EventID) []byte {
 	if !hasFingerprint(last) {
 		text = appendFingerprint(text, h, last)
@@ -88,8 +91,7 @@ func appendFingerprint(text []byte, h *history.History, id history.EventID) []by
 	return fmt.Appendf(text, "%s %s\n", fingerprintKeyword, fingerprintAt(h, id))
 }
 
-// fingerprintAt returns the fingerprint after an event as saved runs write it. Half of its bits are
-// enough to distinguish two runs.
+// fingerprintAt formats the fingerprint after an event. The lower 32 bits are enough to distinguish two runs.
 func fingerprintAt(h *history.History, id history.EventID) string {
 	return fmt.Sprintf("%08x", uint32(h.Fingerprint(id)))
 }

@@ -10,9 +10,8 @@ import (
 	"glassraft/core/history"
 )
 
-// Saver saves a growing history repeatedly. It keeps the compressed data, so
-// that each save costs only as much as the new events. Load reads the result
-// like that of Save.
+// Saver saves a growing history repeatedly, in the format of Save. It keeps the compressed data, so that each save
+// costs only as much as the new events.
 type Saver struct {
 	h           *history.History
 	lastWritten history.EventID // the last event that has been written to flushed or tail
@@ -52,6 +51,7 @@ func (s *Saver) Bytes() []byte {
 			s.flush()
 		}
 	}
+	// The final seek, to the current position, is part of this save only, so it must not stay in the tail.
 	size := len(s.tail)
 	s.tail = appendSeek(s.tail, s.h, s.lastWritten, s.h.At())
 	last := s.tail
