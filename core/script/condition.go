@@ -47,7 +47,8 @@ const (
 // A comparison with a missing value is always false. A value is missing if the node does not exist, if there is no
 // leader, if no node is up for "every" or "any", or if the node has no such value. For example, a node that is down has
 // no applied index, and only a leader has match indexes. So while S1 is down, "S1.applied != 3" is false, but "not
-// S1.applied = 3" is true. In contrast, none is an ordinary value, such as the vote of a node that has not voted.
+// S1.applied = 3" is true. In contrast, none is an ordinary value, such as the vote of a node that has not voted, or
+// the value of a key that is not set.
 type Condition condition.Condition
 
 func (c Condition) internal() condition.Condition { return condition.Condition(c) }

@@ -11,8 +11,8 @@ import (
 // tabs become escapes such as \x1b, and so do bytes that are not UTF-8. A script's expected outputs may use
 // the escaped form, too.
 //
-// Escaping changes the meaning neither of the quoted strings in a script nor of valid JSON. (The control characters
-// that JSON allows unescaped become \u escapes, which JSON understands.)
+// Quoted strings in a script mean the same after escaping. So does valid JSON, because the control characters that JSON
+// allows unescaped become \u escapes, which JSON understands.
 func Escaped(text string) string { return transcript.Escape(text) }
 
 // withQuotedControls returns a copy of the script in which arguments with control characters are quoted, so that Escaped

@@ -140,8 +140,8 @@ func (f *File) String() string {
 }
 
 // WithOutputs returns the script's text with updated expected outputs. outputs must have one element for each command.
-// An expected output that differs from its element is replaced by it, or removed if the element is empty. Everything
-// else is preserved, including the line endings.
+// Each element becomes its command's expected output, unless the script already has a matching one. If it is empty, the
+// old expected output is removed instead. Everything else is preserved, including the line endings.
 func (f *File) WithOutputs(outputs []string) string {
 	var b strings.Builder
 	at := 0

@@ -10,10 +10,10 @@ import (
 	"glassraft/core/view"
 )
 
-// Explain makes the runner explain each following event in the same words as the web app, in a line that starts with "#
-// " after the event's output. In commands with many events, events that only let time pass are not explained, and
-// heartbeats are summarised in one line. Outcome.Explained and Result.Text include these lines, but they are ignored
-// when outputs are compared with the expected ones.
+// Explain makes the runner explain each following event in the same words as the web app. The explanation is a line
+// that starts with "# " and follows the event's output. Commands with many events don't explain events that only let
+// time pass, and the run and quiet commands summarise routine heartbeats in one line. Outcome.Explained and Result.Text
+// include these lines, but they are ignored when outputs are compared with the expected ones.
 func (r *Runner) Explain() {
 	if !r.printer.Explains() {
 		r.printer.Explain()
@@ -64,7 +64,7 @@ func (r *Runner) prepareExplanation() func(core.Event, core.Effects) {
 	}
 }
 
-// Most events of a run are routine heartbeats and their responses, so a command with many events only counts them. A
+// Most events of a run are routine heartbeats and their responses, so the run and quiet commands only count them. A
 // heartbeat that is lost, is stale or confirms reads is explained, but the same sentence is printed only once per
 // command.
 

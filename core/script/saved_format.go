@@ -34,9 +34,9 @@ const (
 	seekKeyword        = "at"
 	fingerprintKeyword = "fingerprint"
 
-	// fingerprintInterval is the maximum number of events between two fingerprints. After a mismatch, loading keeps
-	// only the events up to the previous fingerprint. Fingerprints are therefore denser at the start, so that a short
-	// run isn't lost completely.
+	// fingerprintInterval is the maximum number of events between two fingerprints. After a mismatch, loading drops the
+	// events since the previous fingerprint, and their descendants. Fingerprints are therefore denser at the start, so
+	// that a short run isn't lost completely.
 	fingerprintInterval = 32
 
 	// SaveBytesMax is the maximum size of a saved history, both compressed and
