@@ -91,7 +91,7 @@ func (s setbacks) describe(candidates nodeset.Set) string {
 }
 
 // isAbout reports whether a vote request or a granted vote belongs to a node's current campaign.
-func (c *contender) isAbout(m *core.Message) bool {
+func (c *electionNode) isAbout(m *core.Message) bool {
 	switch term := core.Term(m.Raft.GetTerm()); m.Raft.GetType() {
 	case raftpb.MsgVote, raftpb.MsgVoteResp:
 		return c.role == core.Candidate && term == c.term && !m.Raft.GetReject()
@@ -162,7 +162,7 @@ func (n *Narrator) followVoteRequest(delivered core.MsgID) {
 
 // whyRefused returns the first of its checks that made a voter refuse a candidate just now. The library logs no reason, but it
 // checks only the term, its vote and the logs, in this order.
-func (c *contender) whyRefused(candidate core.NodeID, voter *core.Node) setback {
+func (c *electionNode) whyRefused(candidate core.NodeID, voter *core.Node) setback {
 	term, state := c.term, voter.State()
 	if c.role == core.PreCandidate {
 		term++
@@ -171,9 +171,9 @@ func (c *contender) whyRefused(candidate core.NodeID, voter *core.Node) setback 
 	switch {
 	case state.Term > term:
 		return laterTerm
-	case hasChosen && !lacks(voter, core.RuleOneVote):
+	case hasChosen && !lacksRule(voter, core.RuleOneVote):
 		return voteTaken
-	case lacks(voter, core.RuleLastTermFirst):
+	case lacksRule(voter, core.RuleLastTermFirst):
 		return shortLog
 	}
 	return oldLog
@@ -197,13 +197,13 @@ func (n *Narrator) decisiveSetbacks(id core.NodeID) setbacks {
 			all.set(voter, diskHung)
 		}
 	}
-	if elects(candidate, ^all.voters()) {
+	if wouldElect(candidate, ^all.voters()) {
 		return setbacks{}
 	}
 	for why := range slices.Backward(all[:]) { // Leave out what made no difference.
 		rest := all
 		rest[why] = 0
-		if !elects(candidate, ^rest.voters()) {
+		if !wouldElect(candidate, ^rest.voters()) {
 			all = rest
 		}
 	}

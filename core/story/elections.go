@@ -12,7 +12,7 @@ import (
 
 // electionState tracks campaigns and leaders.
 type electionState struct {
-	nodes   [core.NodesMax + 1]contender
+	nodes   [core.NodesMax + 1]electionNode
 	votes   votes.Tracker
 	split   votes.Split // the split vote that the current event completes
 	leader  core.NodeID // the node that won last; 0 before the first leader
@@ -20,15 +20,15 @@ type electionState struct {
 	deadEnd say.Text    // the dead end that the story has told since the last election; may be empty
 }
 
-// contender is what the story knows about a node's role.
-type contender struct {
+// electionNode is what the story knows about a node's role.
+type electionNode struct {
 	role core.Role
 	term core.Term
 	span int // for a leader: the index of its span
-	// voteless reports that the story has told that this leader is no voter.
-	voteless  bool
-	order     order         // for a leader
-	forwarded *core.Message // the latest request for a hand-over that it has passed on
+	// toldVoteless reports that the story has told that this leader is no voter.
+	toldVoteless bool
+	order        campaignOrder // for a leader
+	forwarded    *core.Message // the latest request for a hand-over that it has passed on
 
 	// withheld holds the followers of which the story has told that this leader sends them no snapshot.
 	withheld nodeset.Set
@@ -61,7 +61,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 		n.tellCampaignFailed(id, core.PreCandidate)
 	}
 	// A campaign keeps its motive through the pre-vote. Each timeout has a motive of its own.
-	isPrompted := n.event.Kind() == core.KindCampaign || n.had(core.KindTimerFired) || orderedBy != 0
+	isPrompted := n.event.Kind() == core.KindCampaign || n.hadEffect(core.KindTimerFired) || orderedBy != 0
 	if c.role == core.Follower || c.role == core.Leader || isPrompted {
 		c.motive = ""
 		if after.Role != core.Follower {
@@ -92,7 +92,7 @@ func (n *Narrator) onNodeDown(id core.NodeID) {
 	if c := n.elections.nodes[id]; c.role == core.Leader {
 		n.story.leaders = n.endSpan(n.story.leaders, c.span)
 	}
-	n.elections.nodes[id], n.recheck = contender{}, true
+	n.elections.nodes[id], n.recheck = electionNode{}, true
 	n.losses.missed[id] = 0
 }
 
@@ -101,7 +101,7 @@ func (n *Narrator) beginCampaign(id core.NodeID) {
 	c.began, c.canvass = n.cluster.Events(), canvass{}
 }
 
-func lacks(node *core.Node, r core.Rule) bool { return node.Options().Without.Has(r) }
+func lacksRule(node *core.Node, r core.Rule) bool { return node.Options().Without.Has(r) }
 
 // whyCampaigning says why a node starts to campaign in the current event. orderedBy is the result of senderOfOrder.
 func (n *Narrator) whyCampaigning(id, orderedBy core.NodeID) string {
@@ -109,7 +109,7 @@ func (n *Narrator) whyCampaigning(id, orderedBy core.NodeID) string {
 	switch {
 	case orderedBy != 0:
 		return say.Fill("{leader} handed over to it", orderedBy)
-	case old == nil || old.ID() == id || !n.had(core.KindTimerFired):
+	case old == nil || old.ID() == id || !n.hadEffect(core.KindTimerFired):
 		return ""
 	case !n.cluster.IsSound(): // A term may have had several leaders, and the node may have followed another one.
 		return ""
@@ -162,18 +162,18 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 		n.tellVotesForStranger(id, voters)
 		n.tell(item.as(KindPlain))
 	} else {
-		f := n.repeat(foldKey{subject: "won"}, id)
+		f := n.addToFold(foldKey{subject: "won"}, id)
 		if f.count > 1 {
 			item = Item{
 				Text:  say.Fill("{nodes} won {count} more elections", listOf(f.nodes), f.count),
 				Cause: say.Fill("the last: {event}", item.Text),
 			}
 		}
-		n.retell(f, item.as(KindPlain))
+		n.tellFold(f, item.as(KindPlain))
 	}
 	s.leader = id
-	c.span, c.voteless = n.story.leaders.len(), false
-	c.order, c.withheld = order{}, 0
+	c.span, c.toldVoteless = n.story.leaders.len(), false
+	c.order, c.withheld = campaignOrder{}, 0
 	n.story.leaders = n.beginSpan(n.story.leaders, Span{Node: id, Term: c.term})
 }
 
@@ -198,16 +198,16 @@ func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.St
 	d, delivered := n.event.(core.Deliver)
 	heardOfLaterTerm := delivered && after.Term > term && d.Msg.From != id
 	if heardOfLaterTerm && n.elections.wins >= winsMax {
-		f := n.repeat(foldKey{subject: "deposed"}, d.Msg.From)
+		f := n.addToFold(foldKey{subject: "deposed"}, d.Msg.From)
 		item := Item{Text: say.Fill("{nodes} stepped down", id), Cause: cause}
 		if f.count > 1 {
 			item.Text = say.Fill("Leaders stepped down {count} more times", f.count)
 			item.Cause = say.Fill("they heard of later terms from {nodes}", listOf(f.nodes))
 		}
-		n.retell(f, item.as(KindPlain))
+		n.tellFold(f, item.as(KindPlain))
 		return
 	}
-	f := n.repeat(foldKey{subject: "stepped down", detail: cause}, id)
+	f := n.addToFold(foldKey{subject: "stepped down", detail: cause}, id)
 	item := Item{Text: say.Fill("{nodes} stepped down", listOf(f.nodes)), Cause: cause}
 	if f.count > f.nodes.Len() {
 		item.Text = say.Fill("{nodes} stepped down {count} times", listOf(f.nodes), f.count)
@@ -215,7 +215,7 @@ func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.St
 	if f.nodes.Len() > 1 {
 		item.Cause = n.whySteppedDown(id, term, after, true)
 	}
-	n.retell(f, item.as(KindPlain))
+	n.tellFold(f, item.as(KindPlain))
 }
 
 // whySteppedDown says why a leader steps down. If several is true, the same holds for other leaders.
@@ -226,7 +226,7 @@ func (n *Narrator) whySteppedDown(id core.NodeID, term core.Term, after core.Sta
 		return say.Fill(pick(several, "each heard of term {term} from {sender}", "it heard of term {term} from {sender}"), after.Term, d.Msg.From)
 	case after.Term > term || !node.Up():
 		return ""
-	case n.had(core.KindMembershipChanged) && !membership.IsVoter(node.Membership(), id):
+	case n.hadEffect(core.KindMembershipChanged) && !membership.IsVoter(node.Membership(), id):
 		return pick(several, "each is no longer a voter (StepDownOnRemoval)", "it is no longer a voter (StepDownOnRemoval)")
 	case !delivered && node.Options().CheckQuorum:
 		return pick(several, "each hadn’t heard from a majority (CheckQuorum)", "it hadn’t heard from a majority (CheckQuorum)")
@@ -242,20 +242,20 @@ func (n *Narrator) tellElectionLost(id core.NodeID) {
 	case !why.isEmpty() && why[voteTaken] == 0:
 		n.tellCampaignFailed(id, core.Candidate)
 	case s.split.Last == id:
-		f := n.repeat(foldKey{subject: "split"}, 0)
+		f := n.addToFold(foldKey{subject: "split"}, 0)
 		f.nodes |= nodeset.Of(s.split.Rivals...)
 		// Translators: follows "The votes were split".
 		item := Item{Text: say.Fill("The votes of term {term} were split", c.term), Term: c.term, Cause: say.Fill("between {candidates}", listOf(f.nodes))}
 		if f.count > 1 {
 			item.Text, item.Term = say.Fill("The votes were split {count} times", f.count), 0
 		}
-		n.retell(f, item.as(KindSplitVote))
+		n.tellFold(f, item.as(KindSplitVote))
 	case winner != 0 && s.wins <= winsMax:
-		f := n.repeat(foldKey{subject: "beaten", detail: fmt.Sprint(c.term)}, id)
+		f := n.addToFold(foldKey{subject: "beaten", detail: fmt.Sprint(c.term)}, id)
 		// Translators: to lose the election of that term.
 		text := say.Fill("{nodes} lost term {term}", listOf(f.nodes), c.term)
 		// Translators: "it" is the election.
-		n.retell(f, Item{Text: text, Term: c.term, Cause: say.Fill("{winner} won it", winner)}.as(KindPlain))
+		n.tellFold(f, Item{Text: text, Term: c.term, Cause: say.Fill("{winner} won it", winner)}.as(KindPlain))
 	case !votes.HasCandidate(n.cluster, c.term): // otherwise that candidate may still win, or it reports the split
 		n.tellCampaignFailed(id, core.Candidate)
 	}
@@ -266,7 +266,7 @@ func (n *Narrator) tellElectionLost(id core.NodeID) {
 func (n *Narrator) tellCampaignFailed(id core.NodeID, role core.Role) {
 	c := &n.elections.nodes[id]
 	why := n.decisiveSetbacks(id)
-	f := n.repeat(foldKey{subject: "campaign", role: role, setbacks: why.kinds()}, id)
+	f := n.addToFold(foldKey{subject: "campaign", role: role, setbacks: why.kinds()}, id)
 	for i := range why {
 		f.setbacks[i] |= why[i]
 	}
@@ -279,5 +279,5 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, role core.Role) {
 	default:
 		item.Text = say.Fill("{node} lost a pre-vote", id)
 	}
-	n.retell(f, item.as(KindPlain))
+	n.tellFold(f, item.as(KindPlain))
 }

@@ -16,7 +16,7 @@ type fold struct {
 	nodes nodeset.Set // the nodes of all occurrences
 
 	setbacks setbacks // for failed campaigns: those of all occurrences
-	doubts   int      // for clients: how many of the occurrences are in doubt
+	inDoubt  int      // for clients: how many of the occurrences are in doubt
 }
 
 // foldKey says which occurrences are repetitions of each other.
@@ -29,18 +29,18 @@ type foldKey struct {
 	setbacks [setbackCount]bool
 }
 
-// foldReach is the number of later items after which a fold closes. It bounds the cost of replacing an item.
-const foldReach = 16
+// foldDistanceMax is the number of later items after which a fold closes. It bounds the cost of replacing an item.
+const foldDistanceMax = 16
 
-// repeat counts an occurrence on a node, which may be 0, and returns its fold. The result is valid until the next call.
-func (w *writer) repeat(key foldKey, node core.NodeID) *fold {
+// addToFold counts an occurrence on a node, which may be 0, and returns its fold. The result is valid until the next call.
+func (w *writer) addToFold(key foldKey, node core.NodeID) *fold {
 	i := slices.IndexFunc(w.folds, func(f fold) bool { return f.key == key })
 	if i < 0 {
 		i = len(w.folds)
 		w.folds = append(w.folds, fold{key: key, item: -1})
 	}
 	f := &w.folds[i]
-	if f.item >= 0 && w.story.Len()-f.item > foldReach {
+	if f.item >= 0 && w.story.Len()-f.item > foldDistanceMax {
 		*f = fold{key: key, item: -1}
 	}
 	f.count++
@@ -48,8 +48,8 @@ func (w *writer) repeat(key foldKey, node core.NodeID) *fold {
 	return f
 }
 
-// retell adds the item of a fold, or replaces it.
-func (w *writer) retell(f *fold, item Item) {
+// tellFold adds the item of a fold, or replaces it.
+func (w *writer) tellFold(f *fold, item Item) {
 	if f.item < 0 {
 		f.item = w.story.Len()
 		w.tell(item)

@@ -82,7 +82,7 @@ func (w *actionWriter) tellLinksChanged() {
 		b.nodes = b.nodes.With(id.From).With(id.To)
 		b.senders, b.receivers = b.senders.With(id.From), b.receivers.With(id.To)
 	}
-	w.retell(&b.fold, l.describe(len(w.cluster.Nodes())))
+	w.tellFold(&b.fold, l.describe(len(w.cluster.Nodes())))
 }
 
 // describe returns the item for the burst.

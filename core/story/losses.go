@@ -37,8 +37,8 @@ func (n *Narrator) noteLoss(from, to core.NodeID) {
 	s.lost[from] = s.lost[from].With(to)
 }
 
-// followLosses notes a new message. One that is sent into a cut is lost at once, whenever it would have arrived.
-func (n *Narrator) followLosses(m *core.Message) {
+// updateLossesOnSend notes a new message. One that is sent into a cut is lost at once, whenever it would have arrived.
+func (n *Narrator) updateLossesOnSend(m *core.Message) {
 	s := &n.losses
 	if m.Lost() {
 		n.noteLoss(m.From(), m.To())
@@ -50,8 +50,8 @@ func (n *Narrator) followLosses(m *core.Message) {
 	}
 }
 
-// confirms reports whether each link that costs a node its majority has lost a message.
-func (s *lossState) confirms(id core.NodeID, r ledger.Reach) bool {
+// confirmsBlockedLinks reports whether each link that costs a node its majority has lost a message.
+func (s *lossState) confirmsBlockedLinks(id core.NodeID, r ledger.Reach) bool {
 	for peer := range (r.Unheard & r.Lacking()).All() {
 		if !s.lost[peer].Has(id) {
 			return false

@@ -19,8 +19,8 @@ type membershipState struct {
 	latest core.Membership
 }
 
-// changeWords returns a change as "add S4 and remove S1". from is the configuration that it changes.
-func changeWords(change core.ConfChange, from core.Membership) say.Text {
+// changeText returns a change as "add S4 and remove S1". from is the configuration that it changes.
+func changeText(change core.ConfChange, from core.Membership) say.Text {
 	steps, err := membership.Parse(change.Changes)
 	switch {
 	case err != nil || len(steps) > namesMax:
@@ -55,8 +55,8 @@ func changeWords(change core.ConfChange, from core.Membership) say.Text {
 	return say.List(words)
 }
 
-// checkChangeAccepted tells if the leader has appended an empty entry instead of a change.
-func (n *Narrator) checkChangeAccepted(r *request, fx core.RequestAppended) {
+// tellIfChangeRefused tells if the leader has appended an empty entry instead of a change.
+func (n *Narrator) tellIfChangeRefused(r *request, fx core.RequestAppended) {
 	leader := n.node(fx.Leader)
 	if !leader.Up() || !logged.Contains(n.effects, logged.ChangeRefused) {
 		return
@@ -118,9 +118,9 @@ func majorityText(voters []core.NodeID, single, several say.Text) string {
 // tellVotelessLeader tells that a node stays the leader although a change has taken its vote.
 func (n *Narrator) tellVotelessLeader(fx core.MembershipChanged) {
 	c := &n.elections.nodes[fx.Node]
-	told := c.voteless
-	c.voteless = n.node(fx.Node).IsLeader() && !membership.IsVoter(fx.Membership, fx.Node)
-	if !c.voteless || told {
+	told := c.toldVoteless
+	c.toldVoteless = n.node(fx.Node).IsLeader() && !membership.IsVoter(fx.Membership, fx.Node)
+	if !c.toldVoteless || told {
 		return
 	}
 	text := pick(membership.IsMember(fx.Membership, fx.Node), "{node} still leads, as a learner", "{node} still leads, as a non-member")

@@ -20,11 +20,11 @@ import (
 
 // requestState tracks the requests that have more to tell, and the latest writes that were acknowledged.
 type requestState struct {
-	open         []request // oldest first
-	acknowledged [acknowledgedMax]acknowledgedWrite
-	answers      int // number of writes that were ever put into acknowledged
+	open              []request // oldest first
+	acknowledged      [acknowledgedMax]acknowledgedWrite
+	acknowledgedCount int // number of writes that were ever put into acknowledged
 
-	due core.Time // no request becomes overdue before this time
+	nextOverdue core.Time // no request becomes overdue before this time
 
 	changed bool // the current event brought evidence
 	recheck bool // a request may have got stuck
@@ -45,15 +45,15 @@ type request struct {
 	name string // what its items call it: "x = 2", "a read of x"
 	sent core.Time
 
-	holders  nodeset.Set // the nodes that have its first entry on disk
-	erased   nodeset.Set // the nodes on whose disk that was overwritten
-	erasedBy string      // what overwrote it last: "S3’s log"
+	storedOn      nodeset.Set // the nodes that have its first entry on disk
+	overwrittenOn nodeset.Set // the nodes on whose disk that was overwritten
+	overwrittenBy string      // what overwrote it last: "S3’s log"
 
 	// These are for reads.
-	message core.MsgID  // the latest one about it
-	target  core.NodeID // the receiver of that message, if it forwards the read
-	holder  core.NodeID // the node that keeps it for a majority or a commit, if any
-	leaseOf core.NodeID // the leader that has it, or had it last, if that one trusts its lease
+	message     core.MsgID  // the latest one about it
+	forwardedTo core.NodeID // the receiver of that message, if it forwards the read
+	queuedAt    core.NodeID // the node that keeps it for a majority or a commit, if any
+	leaseOf     core.NodeID // the leader that has it, or had it last, if that one trusts its lease
 
 	mishap mishap // what happened to it in the current event
 
@@ -88,7 +88,7 @@ func (n *Narrator) followNewRequest() {
 		r.id.Node, r.text, r.name = e.Node, e.Key, say.Fill("a read of {key}", say.Verbatim(clip(e.Key)))
 	case core.ProposeConfChange:
 		r.id.Node, r.text = e.Node, strings.TrimSpace(e.Change.Changes)
-		r.name = say.Fill("the request to {change}", changeWords(e.Change, n.node(e.Node).Membership()))
+		r.name = say.Fill("the request to {change}", changeText(e.Change, n.node(e.Node).Membership()))
 	default:
 		return
 	}
@@ -96,7 +96,7 @@ func (n *Narrator) followNewRequest() {
 	r.id, r.kind = node.Asked().ID, n.event.Kind()
 	r.leaseOf = leaseHolder(node)
 	r.sent = n.cluster.Now()
-	s.due = min(s.due, r.sent+overdueAfter)
+	s.nextOverdue = min(s.nextOverdue, r.sent+overdueAfter)
 	if len(s.open) == openMax {
 		i := max(slices.IndexFunc(s.open, func(r request) bool { return r.toldResult }), 0)
 		s.open = append(s.open[:i], s.open[i+1:]...)
@@ -149,8 +149,8 @@ func oneLine(text string) string {
 	}, text)
 }
 
-// find returns an open request, or nil. It assumes that the caller has evidence about it.
-func (s *requestState) find(id core.HandleID) *request {
+// touch returns an open request, or nil. It assumes that the caller has evidence about it.
+func (s *requestState) touch(id core.HandleID) *request {
 	for i := len(s.open) - 1; i >= 0; i-- {
 		if s.open[i].id == id {
 			s.changed, s.recheck, s.open[i].hasMoved = true, true, true
@@ -169,7 +169,7 @@ func leaseHolder(node *core.Node) core.NodeID {
 }
 
 func (n *Narrator) onRequestAppended(fx core.RequestAppended) {
-	a, r := n.ledger.Attempt(fx.Handle), n.requests.find(fx.Handle)
+	a, r := n.ledger.Attempt(fx.Handle), n.requests.touch(fx.Handle)
 	isAgain := len(a.Entries) > 1
 	switch {
 	case a.Client != 0:
@@ -179,12 +179,12 @@ func (n *Narrator) onRequestAppended(fx core.RequestAppended) {
 	case isAgain:
 		n.tellAppendedAgain(r.subject())
 	case r.kind == core.KindProposeConfChange:
-		n.checkChangeAccepted(r, fx)
+		n.tellIfChangeRefused(r, fx)
 	}
 }
 
 func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
-	r := n.requests.find(fx.Handle)
+	r := n.requests.touch(fx.Handle)
 	if r == nil {
 		return
 	}
@@ -213,13 +213,13 @@ func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
 func (n *Narrator) onRequestMessageLost(fx core.MessageLost) {
 	m := fx.Message
 	for _, id := range m.Handles {
-		if r := n.requests.find(id); r != nil {
+		if r := n.requests.touch(id); r != nil {
 			r.mishap.fate = fate{one: "{request} was lost on its way to {node}", many: "{requests} were lost on their way to {node}", value: m.To().String()}
 			r.mishap.cause = say.Fill("{node} forwarded it, but {reason}", m.From(), lossText(fx))
 		}
 	}
 	if id, isRead := m.ReadOf(); isRead {
-		if r := n.requests.find(id); r != nil {
+		if r := n.requests.touch(id); r != nil {
 			r.mishap.cause = say.Fill("a message about it to {node} was lost, and raft doesn’t retry", m.To())
 		}
 	}
@@ -233,11 +233,11 @@ func (n *Narrator) hasCopyInFlight(m *core.Message) bool {
 // onReadMessageSent follows a read that is forwarded, or confirmed by the leader.
 func (n *Narrator) onReadMessageSent(m *core.Message) {
 	id, _ := m.ReadOf()
-	if r := n.requests.find(id); r != nil {
-		r.message, r.holder, r.leaseOf = m.ID, 0, leaseHolder(n.node(m.From()))
-		r.target = 0
+	if r := n.requests.touch(id); r != nil {
+		r.message, r.queuedAt, r.leaseOf = m.ID, 0, leaseHolder(n.node(m.From()))
+		r.forwardedTo = 0
 		if m.Raft.GetType() == raftpb.MsgReadIndex {
-			r.target = m.To()
+			r.forwardedTo = m.To()
 		}
 	}
 }
@@ -261,13 +261,13 @@ func (n *Narrator) onLogWritten(id core.NodeID, known, unknown say.Text) {
 		switch entry := n.ledger.Attempt(r.id).Entry(); {
 		case entry.Index == 0:
 		case entry.IsOnDisk(node):
-			r.holders, r.erased = r.holders.With(id), r.erased.Without(id)
-		case r.holders.Has(id):
-			r.holders, r.erased = r.holders.Without(id), r.erased.With(id)
-			r.erasedBy = unknown
+			r.storedOn, r.overwrittenOn = r.storedOn.With(id), r.overwrittenOn.Without(id)
+		case r.storedOn.Has(id):
+			r.storedOn, r.overwrittenOn = r.storedOn.Without(id), r.overwrittenOn.With(id)
+			r.overwrittenBy = unknown
 			s.changed = true
 			if leader := n.authorOfLog(node); leader != 0 {
-				r.erasedBy = say.Fill(known, leader)
+				r.overwrittenBy = say.Fill(known, leader)
 			}
 		}
 	}
@@ -286,14 +286,14 @@ func (n *Narrator) authorOfLog(node *core.Node) core.NodeID {
 func (n *Narrator) onDiskReplaced(id core.NodeID) {
 	for i := range n.requests.open {
 		r := &n.requests.open[i]
-		r.holders = r.holders.Without(id)
+		r.storedOn = r.storedOn.Without(id)
 	}
 }
 
 func (n *Narrator) onApplied(fx core.Applied) {
 	s := &n.requests
 	s.changed = true
-	for i := range min(s.answers, acknowledgedMax) {
+	for i := range min(s.acknowledgedCount, acknowledgedMax) {
 		if w := &s.acknowledged[i]; w.index == core.Index(fx.Entry.GetIndex()) && string(fx.Entry.GetData()) != w.text {
 			w.index = 0
 			n.tell(Item{

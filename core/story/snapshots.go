@@ -10,7 +10,7 @@ import (
 )
 
 func (n *Narrator) tellSnapshotTaken(fx core.SnapshotTaken) {
-	f := n.repeat(foldKey{subject: "snapshot"}, fx.Node)
+	f := n.addToFold(foldKey{subject: "snapshot"}, fx.Node)
 	// Translators: the text that begins with a verb is {deed} in "You {deed}".
 	item := Item{Text: say.Fill("{node} took a snapshot", fx.Node), Deed: say.Fill("took a snapshot on {nodes}", listOf(f.nodes)), Cause: say.Fill("up to index {index}", fx.ID.Index)}
 	if f.count > 1 {
@@ -20,11 +20,11 @@ func (n *Narrator) tellSnapshotTaken(fx core.SnapshotTaken) {
 	if n.event.Kind() != core.KindTakeSnapshot || f.count > f.nodes.Len() {
 		item.Deed = ""
 	}
-	n.retell(f, item.as(KindPlain))
+	n.tellFold(f, item.as(KindPlain))
 }
 
 func (n *Narrator) tellCompacted(fx core.Compacted) {
-	f := n.repeat(foldKey{subject: "compaction"}, fx.Node)
+	f := n.addToFold(foldKey{subject: "compaction"}, fx.Node)
 	item := Item{
 		Text: fillFor(f.nodes, "{node} compacted its log", "{nodes} compacted their logs"),
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
@@ -43,7 +43,7 @@ func (n *Narrator) tellCompacted(fx core.Compacted) {
 		// Translators: follows "{node} compacted its log {count} times".
 		item.Cause = say.Fill("the last time up to index {index}", fx.ID.Index)
 	}
-	n.retell(f, item.as(KindPlain))
+	n.tellFold(f, item.as(KindPlain))
 }
 
 func (n *Narrator) tellSnapshotSent(m *core.Message) {
@@ -57,14 +57,14 @@ func (n *Narrator) tellSnapshotSent(m *core.Message) {
 		n.tell(item)
 		return
 	}
-	f := n.repeat(foldKey{subject: "snapshot sent", node: m.From()}, m.To())
+	f := n.addToFold(foldKey{subject: "snapshot sent", node: m.From()}, m.To())
 	if f.count > 1 {
 		item.Text = say.Fill("{leader} sent {count} snapshots to {followers}", from, f.count, listOf(f.nodes))
 	}
 	// A leader knows only what a follower has acknowledged, so the follower may have more than it seems to.
 	// In an unsound run, a follower may also have acknowledged more than the leader has.
 	item.Cause = say.Fill(pick(n.cluster.IsSound(), "{leader} has compacted the entries that it would send", "{leader} can’t continue from its log"), from)
-	n.retell(f, item.as(KindPlain))
+	n.tellFold(f, item.as(KindPlain))
 }
 
 // tellSnapshotsWithheld tells once for each follower that it needs a snapshot and gets none.
@@ -93,16 +93,16 @@ func (n *Narrator) tellSnapshotLost(fx core.MessageLost) {
 			cause = say.Fill("{reason}, and {leader} doesn’t know", cause, m.From())
 		}
 	}
-	f := n.repeat(foldKey{subject: "snapshot lost", detail: cause, node: m.To()}, 0)
+	f := n.addToFold(foldKey{subject: "snapshot lost", detail: cause, node: m.To()}, 0)
 	text := pick(f.count == 1, say.Fill("A snapshot for {node} was lost", m.To()), say.Fill("{count} snapshots for {node} were lost", f.count, m.To()))
-	n.retell(f, Item{Text: text, Cause: cause})
+	n.tellFold(f, Item{Text: text, Cause: cause})
 }
 
 func (n *Narrator) tellSnapshotInstalled(fx core.SnapshotInstalled) {
-	f := n.repeat(foldKey{subject: "snapshot installed"}, fx.Node)
+	f := n.addToFold(foldKey{subject: "snapshot installed"}, fx.Node)
 	item := Item{Text: say.Fill("{node} installed a snapshot", fx.Node), Cause: say.Fill("it now has the state as of index {index}, without the entries", fx.ID.Index)}
 	if f.count > 1 {
 		item.Text, item.Cause = say.Fill("{nodes} installed {count} snapshots", listOf(f.nodes), f.count), say.Fill("the last up to index {index}", fx.ID.Index)
 	}
-	n.retell(f, item.as(KindPlain))
+	n.tellFold(f, item.as(KindPlain))
 }

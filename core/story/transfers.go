@@ -12,12 +12,12 @@ import (
 	"glassraft/core/say"
 )
 
-// order is a leader's latest order to campaign (MsgTimeoutNow).
-type order struct {
+// campaignOrder is a leader's latest order to campaign (MsgTimeoutNow).
+type campaignOrder struct {
 	id core.MsgID
 	to core.NodeID
-	// mishap says why the order had no effect, if the story knows.
-	mishap string
+	// whyFailed says why the order had no effect, if the story knows.
+	whyFailed string
 }
 
 // followOrder notes why the receiver of a message didn't campaign, if the message is an order to do so.
@@ -26,7 +26,7 @@ func (n *Narrator) followOrder(delivered core.MsgID) {
 	if delivered.Seq != o.id.Seq {
 		return
 	}
-	o.mishap = n.whyOrderIgnored(o.to, n.membership.latest)
+	o.whyFailed = n.whyOrderIgnored(o.to, n.membership.latest)
 }
 
 // whyOrderIgnored says why a node has just ignored an order to campaign; "" if it hasn't. latest is the newest configuration.
@@ -90,7 +90,7 @@ func (n *Narrator) followTransferRequest(delivered core.MsgID) {
 func (n *Narrator) onTransferMessageLost(fx core.MessageLost) {
 	m := fx.Message
 	if o := &n.elections.nodes[m.From()].order; m.ID == o.id {
-		o.mishap = say.Fill("the order to campaign was lost, because {reason}", lossText(fx))
+		o.whyFailed = say.Fill("the order to campaign was lost, because {reason}", lossText(fx))
 	}
 }
 
@@ -122,27 +122,27 @@ func (n *Narrator) tellLateOrder(id, orderedBy core.NodeID) {
 
 func (n *Narrator) tellTransferAborted(fx core.TransferAborted) {
 	n.tell(Item{Text: say.Fill("{leader} gave up handing over to {successor}", fx.Node, fx.To), Cause: n.whyTransferAborted(fx)})
-	n.elections.nodes[fx.Node].order = order{}
+	n.elections.nodes[fx.Node].order = campaignOrder{}
 }
 
 func (n *Narrator) whyTransferAborted(fx core.TransferAborted) say.Text {
-	o, heir := n.elections.nodes[fx.Node].order, n.node(fx.To)
-	waitsForHeir := func(m *core.Message) bool { return m.To() == fx.To && (m.ID == o.id || len(m.Raft.Entries) > 0) }
+	o, successor := n.elections.nodes[fx.Node].order, n.node(fx.To)
+	waitsForSuccessor := func(m *core.Message) bool { return m.To() == fx.To && (m.ID == o.id || len(m.Raft.Entries) > 0) }
 	switch {
-	case n.had(core.KindMembershipChanged):
+	case n.hadEffect(core.KindMembershipChanged):
 		return say.Fill("{node} is no longer a voter", fx.To)
 	case logged.Contains(n.effects, logged.TransferReplaced):
 		return "it was asked to make another node the leader"
-	case o.to == fx.To && o.mishap != "":
-		return o.mishap
-	case heir == nil:
-	case heir.Frozen() && slices.ContainsFunc(n.cluster.InFlight(), waitsForHeir):
-		return frozenText(heir)
+	case o.to == fx.To && o.whyFailed != "":
+		return o.whyFailed
+	case successor == nil:
+	case successor.Frozen() && slices.ContainsFunc(n.cluster.InFlight(), waitsForSuccessor):
+		return frozenText(successor)
 	case o.to == fx.To: // The order was sent, so nothing that follows made a difference.
-	case !heir.Up() && past.LastID(heir) != past.LastID(n.node(fx.Node)):
+	case !successor.Up() && past.LastID(successor) != past.LastID(n.node(fx.Node)):
 		return say.Fill("{node} is down", fx.To)
-	case heir.DiskHangs() && len(heir.Unsaved()) > 0:
-		return frozenText(heir)
+	case successor.DiskHangs() && len(successor.Unsaved()) > 0:
+		return frozenText(successor)
 	case n.losses.lost[fx.Node].Has(fx.To):
 		return say.Fill("its messages to {nodes} were lost", fx.To)
 	case n.losses.lost[fx.To].Has(fx.Node):

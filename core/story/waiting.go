@@ -17,9 +17,9 @@ func (n *Narrator) tellStuckRequests() {
 	stuck := n.nodesWithStuckRequests()
 	for i := range n.requests.open {
 		r := &n.requests.open[i]
-		mayHaveNews := n.recheck || r.hasMoved || r.isUnexplained() && stuck.Has(r.id.Node)
+		mayHaveChanged := n.recheck || r.hasMoved || r.isUnexplained() && stuck.Has(r.id.Node)
 		r.hasMoved = false
-		if mayHaveNews && !r.toldResult && !r.toldFate {
+		if mayHaveChanged && !r.toldResult && !r.toldFate {
 			n.tellIfStuck(r, n.ledger.Attempt(r.id))
 		}
 	}
@@ -66,20 +66,20 @@ func (n *Narrator) tellIfStuck(r *request, a ledger.Attempt) {
 // tellDroppedRead tells that no node and no message has a waiting read any more, and reports whether that is so.
 func (n *Narrator) tellDroppedRead(r *request, a ledger.Attempt) bool {
 	if holder := a.Holder(n.cluster); holder != nil {
-		r.holder = holder.ID()
+		r.queuedAt = holder.ID()
 		return false
 	}
 	if n.ledger.Fate(n.cluster, a) != ledger.Lost {
-		r.holder = 0
+		r.queuedAt = 0
 		return false
 	}
 	cause := r.mishap.cause
-	hasArrived := cause == "" && r.target != 0 && n.event.Kind() == core.KindDeliver
-	if hasArrived && n.node(r.target).State().Leader == 0 {
-		cause = say.Fill("{node} knew no leader", r.target)
+	hasArrived := cause == "" && r.forwardedTo != 0 && n.event.Kind() == core.KindDeliver
+	if hasArrived && n.node(r.forwardedTo).State().Leader == 0 {
+		cause = say.Fill("{node} knew no leader", r.forwardedTo)
 	}
-	if r.holder != 0 {
-		cause = say.Fill("{leader} stopped leading before it answered", r.holder)
+	if r.queuedAt != 0 {
+		cause = say.Fill("{leader} stopped leading before it answered", r.queuedAt)
 	}
 	r.toldFate = true
 	n.tellRequest(r, fate{one: "{request} got no answer", many: "{requests} got no answer"}, cause)
@@ -109,7 +109,7 @@ func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 		unacknowledged := stored & (r.Unreached | r.Unheard) & r.Lacking() &^ r.Able // Only their replies are missing.
 		r.Unreached &^= unacknowledged
 		r.Unheard |= unacknowledged
-		if !n.losses.confirms(at.ID(), r) || n.isBeingStored(entry, r.Unheard) {
+		if !n.losses.confirmsBlockedLinks(at.ID(), r) || n.isBeingStored(entry, r.Unheard) {
 			return ""
 		}
 		before := pick(at.ID() == a.Handle.Node, "", say.Fill("{node} forwarded it", a.Handle.Node))
@@ -118,7 +118,7 @@ func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 		}
 		before = pick(entry.Applied, "it is committed", before)
 		// Translators: {share} is, for example, "only 2 of 5 voters".
-		return say.Join(but, before, say.Fill("{leader} can count on {share}", at.ID(), shortage(r)))
+		return say.Join(but, before, say.Fill("{leader} can count on {share}", at.ID(), shortageText(r)))
 	}
 	return ""
 }
@@ -148,16 +148,16 @@ const overdueAfter = 1000 * core.Millisecond
 // tellOverdueRequests tells once for each request that it has waited long, unless the story has told why.
 func (n *Narrator) tellOverdueRequests() {
 	s, now := &n.requests, n.cluster.Now()
-	if now < s.due {
+	if now < s.nextOverdue {
 		return
 	}
-	s.due = core.Never
+	s.nextOverdue = core.Never
 	for i := range s.open {
 		r := &s.open[i]
 		switch {
 		case !r.isUnexplained() || r.toldOverdue:
 		case now < r.sent+overdueAfter:
-			s.due = min(s.due, r.sent+overdueAfter)
+			s.nextOverdue = min(s.nextOverdue, r.sent+overdueAfter)
 		default:
 			r.toldOverdue = true
 			n.tellOverdue(r, n.ledger.Attempt(r.id))

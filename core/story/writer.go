@@ -24,8 +24,8 @@ func (w *writer) node(id core.NodeID) *core.Node {
 	return nil
 }
 
-// had reports whether the current event has an effect of a kind.
-func (w *writer) had(kind core.EffectKind) bool { return w.effects.First(kind) != nil }
+// hadEffect reports whether the current event has an effect of a kind.
+func (w *writer) hadEffect(kind core.EffectKind) bool { return w.effects.First(kind) != nil }
 
 // tell adds an item for the current event.
 func (w *writer) tell(item Item) {
