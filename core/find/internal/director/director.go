@@ -29,10 +29,10 @@ type Settings struct {
 
 // Director chooses the events of one run. It counts time in turns. Each turn offers one event, which the cluster may refuse.
 type Director struct {
-	settings Settings
-	cluster  *core.Cluster
-	draws    uint64
-	style    style
+	settings    Settings
+	cluster     *core.Cluster
+	randomCount uint64
+	profile     profile
 
 	turn           int
 	observed       int          // the cluster's event count when the director last looked at effects
@@ -48,8 +48,8 @@ type Director struct {
 	writes    int         // the number of requests so far
 }
 
-// style holds the rates of one run. A rate of n means one time in n, and 0 means never.
-type style struct {
+// profile holds the rates of one run. A rate of n means one time in n, and 0 means never.
+type profile struct {
 	busy      int // new work arrives although nodes are still busy
 	batch     int // a node takes more input before it handles its Ready
 	reorder   int // a message overtakes others
@@ -82,7 +82,7 @@ type directedNode struct {
 // New returns the director of a run whose first events are done.
 func New(s Settings, c *core.Cluster) *Director {
 	d := &Director{settings: s, cluster: c, observed: c.Events()}
-	d.style = style{
+	d.profile = profile{
 		busy:          oneOf(d, 6, 15, 40),
 		batch:         oneOf(d, 0, 8, 3),
 		reorder:       oneOf(d, 0, 10, 3),
@@ -92,38 +92,38 @@ func New(s Settings, c *core.Cluster) *Director {
 		votersMin:     2,
 	}
 	if s.VariesSnapshots {
-		d.style.snapshotAfter = oneOf[core.Index](d, 0, 1, 1, 3)
+		d.profile.snapshotAfter = oneOf[core.Index](d, 0, 1, 1, 3)
 	}
 	if s.SingleVoter && d.oneIn(6) {
-		d.style.votersMin = 1
+		d.profile.votersMin = 1
 	}
-	for m := range d.style.moments {
-		d.style.moments[m] = moments[m].rarity * oneOf(d, 0, 1, 1, 2, 4)
+	for m := range d.profile.moments {
+		d.profile.moments[m] = moments[m].rarity * oneOf(d, 0, 1, 1, 2, 4)
 	}
-	d.style.work = d.drawWork()
-	d.drawHolds()
+	d.profile.work = d.pickWork()
+	d.adaptProfileToHolds()
 	d.network.reset(c)
 	for _, n := range c.Nodes() {
-		d.nodes[n.ID()].restartAt = d.below(faultTurnsMax)
+		d.nodes[n.ID()].restartAt = d.intN(faultTurnsMax)
 	}
 	return d
 }
 
-// below returns a pseudo-random number from 0 to bound-1.
-func (d *Director) below(bound int) int {
-	d.draws++
-	return int(core.Draw(d.settings.Seed, d.draws, 0, 0) % uint64(bound))
+// intN returns a pseudo-random number from 0 to bound-1.
+func (d *Director) intN(bound int) int {
+	d.randomCount++
+	return int(core.Draw(d.settings.Seed, d.randomCount, 0, 0) % uint64(bound))
 }
 
 // oneIn returns true one time in n, and never if n is 0.
-func (d *Director) oneIn(n int) bool { return n > 0 && d.below(n) == 0 }
+func (d *Director) oneIn(n int) bool { return n > 0 && d.intN(n) == 0 }
 
-func oneOf[T any](d *Director, list ...T) T { return list[d.below(len(list))] }
+func oneOf[T any](d *Director, list ...T) T { return list[d.intN(len(list))] }
 
 // anyNode returns a random node that matches, or nil.
 func (d *Director) anyNode(matches func(*core.Node) bool) *core.Node {
-	var room [core.NodesMax]*core.Node
-	list := room[:0]
+	var buffer [core.NodesMax]*core.Node
+	list := buffer[:0]
 	for _, n := range d.cluster.Nodes() {
 		if matches(n) {
 			list = append(list, n)
@@ -132,7 +132,7 @@ func (d *Director) anyNode(matches func(*core.Node) bool) *core.Node {
 	if len(list) == 0 {
 		return nil
 	}
-	return list[d.below(len(list))]
+	return list[d.intN(len(list))]
 }
 
 // node returns a node, or nil if it does not exist.
@@ -145,8 +145,8 @@ func (d *Director) node(id core.NodeID) *core.Node {
 
 func isRunning(n *core.Node) bool { return n != nil && n.Up() && !n.Frozen() }
 
-// then adds events to the plan.
-func (d *Director) then(events ...core.Event) { d.plan = append(d.plan, events...) }
+// addToPlan adds events to the plan.
+func (d *Director) addToPlan(events ...core.Event) { d.plan = append(d.plan, events...) }
 
 // Next returns the next event, or false if the director finds nothing to do.
 func (d *Director) Next(r inspect.Step) (core.Event, bool) {
@@ -166,7 +166,7 @@ func (d *Director) Next(r inspect.Step) (core.Event, bool) {
 		if len(d.plan) == 0 {
 			d.repair()
 		}
-		if len(d.plan) == 0 && !d.oneIn(d.style.busy) {
+		if len(d.plan) == 0 && !d.oneIn(d.profile.busy) {
 			if e := d.pendingWork(); e != nil {
 				return e, true
 			}
@@ -192,14 +192,14 @@ const idleTurns = 3
 
 // pendingWork returns the next thing that a node or the network has to do, or nil if all are idle or stalled.
 func (d *Director) pendingWork() core.Event {
-	if d.oneIn(d.style.batch) {
+	if d.oneIn(d.profile.batch) {
 		if e := d.nextDelivery(); e != nil {
 			return e
 		}
 	}
 	var operation core.Event
 	nodes := d.cluster.Nodes()
-	first := d.below(len(nodes))
+	first := d.intN(len(nodes))
 	for i := range nodes {
 		n := nodes[(first+i)%len(nodes)]
 		if n.HasReady() && !d.isStalled(n.ID(), stageReady) {
@@ -245,11 +245,11 @@ func (d *Director) repair() {
 		case d.turn < *at:
 		case !n.Up():
 			*at = d.turn + faultTurnsMax // a node that panics at every start must not take up the whole run
-			d.then(core.Restart{Node: n.ID()})
+			d.addToPlan(core.Restart{Node: n.ID()})
 		case n.Paused():
-			d.then(core.Resume{Node: n.ID()})
+			d.addToPlan(core.Resume{Node: n.ID()})
 		case n.DiskHangs():
-			d.then(core.SetDisk{Node: n.ID(), Speed: 1000})
+			d.addToPlan(core.SetDisk{Node: n.ID(), Speed: 1000})
 		}
 	}
 }

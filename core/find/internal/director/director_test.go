@@ -28,7 +28,7 @@ func TestOnlyRequestsWithASessionAreDuplicated(t *testing.T) {
 	const led = "add-nodes 2 voters=(1,2)\ncampaign 1\nstabilize\n"
 	for request, want := range map[string]core.EventKind{"append x a": core.KindDeliver, "@c/1 append x a": core.KindDuplicate} {
 		d := New(Settings{Seed: 1}, clusterAfter(t, led+"propose 2 "+request+"\nprocess-ready 2\n"))
-		d.style = style{duplicate: 1}
+		d.profile = profile{duplicate: 1}
 		require.Equal(t, want, d.nextDelivery().Kind(), request)
 	}
 }

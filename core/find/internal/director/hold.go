@@ -28,7 +28,7 @@ type hold struct {
 	message    *core.Message // nil if a stage of the node is held
 	blocksLink bool          // later messages of the same sender don't overtake the message
 	stage      stage
-	left       int // how many things must still happen before it may end
+	stepsLeft  int // how many things must still happen before it may end
 	endsAt     int // the turn in which it ends in any case
 }
 
@@ -51,31 +51,31 @@ var heldTypes = []struct {
 	{raftpb.MsgTimeoutNow, transfer},
 }
 
-// drawHolds adapts the style of a run to its holds.
-func (d *Director) drawHolds() {
+// adaptProfileToHolds adapts the style of a run to its holds.
+func (d *Director) adaptProfileToHolds() {
 	cause := campaignElsewhere
 	switch d.settings.Holding {
 	case HoldsNothing:
 		return
 	case HoldsMessages:
 		held := oneOf(d, heldTypes...)
-		d.style.heldType, cause = held.kind, held.cause
+		d.profile.heldType, cause = held.kind, held.cause
 	}
-	d.style.work = append(d.style.work, slices.Repeat([]action{cause}, len(d.style.work))...)
+	d.profile.work = append(d.profile.work, slices.Repeat([]action{cause}, len(d.profile.work))...)
 }
 
 // holdMessage may begin a hold with a message that is due, and reports whether it did.
 func (d *Director) holdMessage(m *core.Message) bool {
 	mayHold := d.settings.Holding == HoldsMessages && d.hold.node == nil
-	if !mayHold || m.Raft.GetType() != d.style.heldType || d.oneIn(3) {
+	if !mayHold || m.Raft.GetType() != d.profile.heldType || d.oneIn(3) {
 		return false
 	}
-	const thingsMax = 6
+	const stepsMax = 6
 	d.hold = hold{
 		node:       d.node(m.To()),
 		message:    m,
 		blocksLink: d.oneIn(2),
-		left:       1 + d.below(thingsMax),
+		stepsLeft:  1 + d.intN(stepsMax),
 		endsAt:     d.turn + holdTurnsMax,
 	}
 	return true
@@ -89,7 +89,7 @@ func (d *Director) holdThread(leader *core.Node) {
 	}
 	if n != nil {
 		held := oneOf(d, stageResponses, stageResponses, stageResponses, stageWrite, stageApply)
-		d.hold = hold{node: n, stage: held, left: oneOf(d, 2, 3, 3, 4), endsAt: d.turn + holdTurnsMax}
+		d.hold = hold{node: n, stage: held, stepsLeft: oneOf(d, 2, 3, 3, 4), endsAt: d.turn + holdTurnsMax}
 	}
 }
 
@@ -110,29 +110,29 @@ func (d *Director) advanceHold(m moment, n *core.Node) {
 		if h.node == nil {
 			d.holdThread(n)
 		}
-		h.left--
+		h.stepsLeft--
 		if h.node != nil && !d.oneIn(6) {
 			d.partition(nodeset.Of(n.ID(), h.node.ID())) // so that each leader can overwrite what the last one sent
 		}
 	}
-	if h.node == n && h.left <= 0 && d.oneIn(2) {
+	if h.node == n && h.stepsLeft <= 0 && d.oneIn(2) {
 		d.endHold()
 	}
 }
 
-// passTime makes the next thing happen for which a hold waits. The cluster is idle.
-func (d *Director) passTime(leader *core.Node) {
+// workDuringHold makes the next thing happen for which a hold waits. The cluster is idle.
+func (d *Director) workDuringHold(leader *core.Node) {
 	h := &d.hold
 	switch {
-	case h.left <= 0 && d.oneIn(2):
+	case h.stepsLeft <= 0 && d.oneIn(2):
 		d.endHold()
 	case leader == nil:
 		campaignElsewhere(d, nil)
 	case h.message == nil:
 		oneOf(d, write, compact, changeMembers, campaignElsewhere, campaignElsewhere)(d, leader)
 	default:
-		h.left--
-		oneOf(d, write, write, write, waitOut, waitOut, read, compact, changeMembers, campaignElsewhere, electAgain)(d, leader)
+		h.stepsLeft--
+		oneOf(d, write, write, write, passElectionTimeout, passElectionTimeout, read, compact, changeMembers, campaignElsewhere, electAgain)(d, leader)
 	}
 }
 
@@ -141,7 +141,7 @@ func (d *Director) endHold() {
 	h := d.hold
 	d.hold = hold{}
 	if h.message != nil {
-		d.then(core.Deliver{Msg: h.message.ID, Now: true})
+		d.addToPlan(core.Deliver{Msg: h.message.ID, Now: true})
 	}
 	if h.stage == stageResponses && !d.oneIn(4) {
 		d.nodes[h.node.ID()].stalledUntil[stageWrite] = d.turn + faultTurnsMax
@@ -149,9 +149,9 @@ func (d *Director) endHold() {
 	}
 }
 
-// waitOut lets an election timeout pass on a leader's clock, after which it gives up a hand-over and checks its quorum.
-func waitOut(d *Director, leader *core.Node) {
-	d.then(core.Tick{Node: leader.ID(), Count: leader.Options().ElectionTick})
+// passElectionTimeout lets an election timeout pass on a leader's clock, after which it gives up a hand-over and checks its quorum.
+func passElectionTimeout(d *Director, leader *core.Node) {
+	d.addToPlan(core.Tick{Node: leader.ID(), Count: leader.Options().ElectionTick})
 }
 
 // electAgain makes the sender or the receiver of the held message campaign, which may bring back the role that it had.

@@ -44,10 +44,10 @@ var moments = [momentCount]struct {
 	campaigned: {3, []action{addCandidate, deliverLate, deliverLate, reboot, stall, campaign}},
 	voted:      {8, []action{reboot, reboot, campaignElsewhere, stall, campaign}},
 	won: {1, []action{
-		isolate, isolate, writeAlone, crash, read, read,
+		isolate, isolate, isolateAndWrite, crash, read, read,
 		deliverLate, deliverLate, changeMembers, stall, isolateFollower,
 	}},
-	appended:     {6, []action{isolate, writeAlone, crash, campaignElsewhere, stall, deliverLate}},
+	appended:     {6, []action{isolate, isolateAndWrite, crash, campaignElsewhere, stall, deliverLate}},
 	committed:    {5, []action{isolate, isolate, crash, reboot, campaignElsewhere, read, transfer}},
 	received:     {20, []action{answerAndReboot, crash, deliverLate, deliverLate, stall, campaign}},
 	learntCommit: {25, []action{campaign, deliverLate, reboot, stall, read}},
@@ -75,12 +75,12 @@ func (d *Director) observe(r inspect.Step) {
 		switch entries := m.Raft.GetEntries(); {
 		case m.Raft.GetType() == raftpb.MsgSnap:
 			d.applyBeforeSnapshot(d.node(m.To()))
-			d.aimAt(receivedSnapshot, m.To())
+			d.onMoment(receivedSnapshot, m.To())
 		case m.Raft.GetType() != raftpb.MsgApp || len(entries) == 0:
 		case hasChange(entries):
-			d.aimAt(receivedChange, m.To())
+			d.onMoment(receivedChange, m.To())
 		default:
-			d.aimAt(received, m.To())
+			d.onMoment(received, m.To())
 		}
 	}
 	for _, fx := range r.Effects {
@@ -88,29 +88,29 @@ func (d *Director) observe(r inspect.Step) {
 		case core.MessageSent:
 			d.network.add(fx.Message)
 			if fx.Message.Raft.GetType() == raftpb.MsgSnap {
-				d.aimAt(sentSnapshot, fx.Message.From())
+				d.onMoment(sentSnapshot, fx.Message.From())
 			}
 		case core.StateChanged:
 			d.observeState(fx)
 		case core.RequestAppended:
 			if r.Event.Kind() == core.KindProposeConfChange {
-				d.aimAt(proposedChange, fx.Leader)
+				d.onMoment(proposedChange, fx.Leader)
 			} else {
-				d.aimAt(appended, fx.Leader)
+				d.onMoment(appended, fx.Leader)
 			}
 		case core.MembershipChanged:
 			if d.node(fx.Node).IsLeader() {
-				d.aimAt(reconfigured, fx.Node)
+				d.onMoment(reconfigured, fx.Node)
 			}
 		case core.OperationQueued:
 			if op := fx.Operation; op.Apply && hasChange(op.Entries) && !d.node(op.ID.Node).IsLeader() {
-				d.aimAt(queuedChange, op.ID.Node)
+				d.onMoment(queuedChange, op.ID.Node)
 			}
 		case core.NodeRestarted:
 			isForNode := func(m *core.Message) bool { return m.To() == fx.Node }
 			d.network.local = slices.DeleteFunc(d.network.local, isForNode)
 			d.nodes[fx.Node].stalledUntil = [stageCount]int{}
-			d.aimAt(restarted, fx.Node)
+			d.onMoment(restarted, fx.Node)
 		}
 	}
 }
@@ -124,28 +124,28 @@ func (d *Director) observeState(fx core.StateChanged) {
 	before, after := fx.Before, fx.After
 	switch {
 	case after.Role == core.Leader && before.Role != core.Leader:
-		d.aimAt(won, fx.Node)
+		d.onMoment(won, fx.Node)
 	case after.Role == core.Leader && after.Commit > before.Commit:
-		d.aimAt(committed, fx.Node)
+		d.onMoment(committed, fx.Node)
 	case after.Role != core.Follower && (after.Role != before.Role || after.Term != before.Term):
-		d.aimAt(campaigned, fx.Node)
+		d.onMoment(campaigned, fx.Node)
 	case after.Vote != 0 && (after.Vote != before.Vote || after.Term != before.Term):
 		if d.turn < d.contestedUntil && d.oneIn(2) {
 			d.scheduled, d.contestedUntil = scheduledAction{answerAndReboot, d.node(fx.Node), d.turn}, 0
 		}
-		d.aimAt(voted, fx.Node)
+		d.onMoment(voted, fx.Node)
 	case after.Commit > before.Commit:
-		d.aimAt(learntCommit, fx.Node)
+		d.onMoment(learntCommit, fx.Node)
 	}
 }
 
-// aimAt may schedule an action at a node. It comes at once, or when the news has reached some other nodes.
-func (d *Director) aimAt(m moment, id core.NodeID) {
+// onMoment may schedule an action at a node. It comes at once, or when the news has reached some other nodes.
+func (d *Director) onMoment(m moment, id core.NodeID) {
 	d.advanceHold(m, d.node(id))
 	isCalm := d.turn < d.calmUntil || d.hold.node != nil
-	if d.scheduled.action == nil && !isCalm && d.oneIn(d.style.moments[m]) {
+	if d.scheduled.action == nil && !isCalm && d.oneIn(d.profile.moments[m]) {
 		chosen := oneOf(d, moments[m].actions...)
-		turns := oneOf(d, 0, 0, 0, 2, 2+d.below(12))
+		turns := oneOf(d, 0, 0, 0, 2, 2+d.intN(12))
 		d.scheduled = scheduledAction{chosen, d.node(id), d.turn + turns}
 	}
 }

@@ -18,10 +18,10 @@ type network struct {
 	late  []*core.Message // messages that arrive only if the director picks them
 	local []*core.Message // responses of threads, which must all arrive, in order
 
-	apart    nodeset.Set // one side of the partition; empty if there is none
-	hears    bool        // the nodes that are apart still receive the others' messages
-	compacts bool        // the leader is sure to compact its log before the partition ends
-	healAt   int         // the turn in which the partition ends
+	isolated           nodeset.Set // one side of the partition; empty if there is none
+	oneWay             bool        // the nodes that are apart still receive the others' messages
+	compactsBeforeHeal bool        // the leader is sure to compact its log before the partition ends
+	healAt             int         // the turn in which the partition ends
 }
 
 // lateMax limits the late messages, because every delivery searches all messages in flight.
@@ -49,7 +49,7 @@ func (w *network) add(m *core.Message) {
 
 // separates reports whether the partition keeps one node's messages from another.
 func (w *network) separates(from, to core.NodeID) bool {
-	return w.apart.Has(from) != w.apart.Has(to) && !(w.hears && w.apart.Has(to))
+	return w.isolated.Has(from) != w.isolated.Has(to) && !(w.oneWay && w.isolated.Has(to))
 }
 
 // nextDelivery returns the next event for a message that is due, or nil.
@@ -63,8 +63,8 @@ func (d *Director) nextDelivery() core.Event {
 	}
 	for len(w.due) > 0 {
 		i := 0
-		if d.oneIn(d.style.reorder) {
-			i = d.below(len(w.due))
+		if d.oneIn(d.profile.reorder) {
+			i = d.intN(len(w.due))
 		}
 		m := w.due[i]
 		w.due = slices.Delete(w.due, i, i+1)
@@ -72,12 +72,12 @@ func (d *Director) nextDelivery() core.Event {
 		unreachable := w.separates(m.From(), m.To()) || !isRunning(d.node(m.To()))
 		switch {
 		case !unreachable && d.holdMessage(m):
-		case unreachable || d.hold.blocks(m) || d.oneIn(d.style.delay) || isSnapshot && d.oneIn(5):
+		case unreachable || d.hold.blocks(m) || d.oneIn(d.profile.delay) || isSnapshot && d.oneIn(5):
 			if e := d.delay(m); e != nil {
 				return e
 			}
-		case (d.oneIn(d.style.duplicate) || isSnapshot && d.oneIn(2)) && !session.TakesEffectAgain(m):
-			d.then(core.Deliver{Msg: m.ID, Now: true})
+		case (d.oneIn(d.profile.duplicate) || isSnapshot && d.oneIn(2)) && !session.TakesEffectAgain(m):
+			d.addToPlan(core.Deliver{Msg: m.ID, Now: true})
 			return core.Duplicate{Msg: m.ID}
 		default:
 			return core.Deliver{Msg: m.ID, Now: true}
@@ -101,7 +101,7 @@ func (d *Director) delay(m *core.Message) core.Event {
 	}
 	w.late = append(w.late, m)
 	if len(w.late) > lateMax {
-		return core.Drop{Msg: d.takeLate(d.below(len(w.late))).ID}
+		return core.Drop{Msg: d.takeLate(d.intN(len(w.late))).ID}
 	}
 	return nil
 }
@@ -116,11 +116,11 @@ func (d *Director) takeLate(i int) *core.Message {
 // earlier, and a follower gets requests.
 func deliverLate(d *Director, n *core.Node) {
 	const deliveredMax = 6
-	left, wantsResponses := 1+d.below(deliveredMax), n.State().Role != core.Follower
+	left, wantsResponses := 1+d.intN(deliveredMax), n.State().Role != core.Follower
 	for i := len(d.network.late) - 1; i >= 0 && left > 0 && isRunning(n); i-- {
 		m := d.network.late[i]
 		if m.To() == n.ID() && (isResponse(m) == wantsResponses && !d.oneIn(3) || d.oneIn(8)) {
-			d.then(core.Deliver{Msg: d.takeLate(i).ID, Now: true})
+			d.addToPlan(core.Deliver{Msg: d.takeLate(i).ID, Now: true})
 			left--
 		}
 	}
@@ -129,8 +129,8 @@ func deliverLate(d *Director, n *core.Node) {
 // deliverAnyLate delivers one late message, however old it is.
 func deliverAnyLate(d *Director, _ *core.Node) {
 	if late := d.network.late; len(late) > 0 {
-		if i := d.below(len(late)); isRunning(d.node(late[i].To())) {
-			d.then(core.Deliver{Msg: d.takeLate(i).ID, Now: true})
+		if i := d.intN(len(late)); isRunning(d.node(late[i].To())) {
+			d.addToPlan(core.Deliver{Msg: d.takeLate(i).ID, Now: true})
 		}
 	}
 }
@@ -144,27 +144,27 @@ func isResponse(m *core.Message) bool {
 }
 
 // partition separates some nodes from the others for a while, in place of any earlier partition.
-func (d *Director) partition(apart nodeset.Set) {
+func (d *Director) partition(isolated nodeset.Set) {
 	if d.turn >= d.calmUntil {
 		w := &d.network
-		w.apart, w.hears, w.compacts = apart, d.oneIn(8), false
-		w.healAt = d.turn + faultTurnsMax/4 + d.below(faultTurnsMax)
+		w.isolated, w.oneWay, w.compactsBeforeHeal = isolated, d.oneIn(8), false
+		w.healAt = d.turn + faultTurnsMax/4 + d.intN(faultTurnsMax)
 	}
 }
 
 // repairNetwork ends a partition whose time is over.
 func (d *Director) repairNetwork() {
 	if d.settings.HealsLinks && d.oneIn(faultTurnsMax/2) && inspect.HasCutLink(d.cluster) {
-		d.then(core.Heal{})
+		d.addToPlan(core.Heal{})
 	}
-	if d.network.apart == 0 || d.turn < d.network.healAt {
+	if d.network.isolated == 0 || d.turn < d.network.healAt {
 		return
 	}
 	if leader := d.leader(); leader != nil {
-		if d.network.compacts || d.oneIn(2) {
+		if d.network.compactsBeforeHeal || d.oneIn(2) {
 			compact(d, leader) // so that the nodes that return need a snapshot
 		}
 		timeOut(d, leader)
 	}
-	d.network.apart = 0
+	d.network.isolated = 0
 }

@@ -15,8 +15,8 @@ import (
 // This file has what the director gives a cluster to do: elections, requests, snapshots and membership
 // changes.
 
-// drawWork returns the kinds of work in a run. Each run leaves some out and stresses others.
-func (d *Director) drawWork() []action {
+// pickWork returns the kinds of work in a run. Each run leaves some out and stresses others.
+func (d *Director) pickWork() []action {
 	var list []action
 	add := func(work action, weights ...int) {
 		for range oneOf(d, weights...) {
@@ -25,7 +25,7 @@ func (d *Director) drawWork() []action {
 	}
 	add(write, 4, 8)
 	add(read, 1, 2, 5)
-	add(moveClient, 1, 4)
+	add(stepClient, 1, 4)
 	add(timeOut, 2)
 	add(deliverAnyLate, 1, 3)
 	add(compactAny, 1, 4)
@@ -46,7 +46,7 @@ func (d *Director) giveWork(idle bool) {
 	leader := d.leader()
 	if d.hold.node != nil {
 		if idle {
-			d.passTime(leader)
+			d.workDuringHold(leader)
 		}
 		return
 	}
@@ -55,7 +55,7 @@ func (d *Director) giveWork(idle bool) {
 	case stale != nil && d.oneIn(4):
 		oneOf(d, write, write, read, read, timeOut, changeMembers)(d, stale)
 	case leader != nil:
-		oneOf(d, d.style.work...)(d, leader)
+		oneOf(d, d.profile.work...)(d, leader)
 	case idle:
 		campaignElsewhere(d, nil)
 	}
@@ -66,7 +66,7 @@ func (d *Director) leader() *core.Node {
 	var leader *core.Node
 	var term core.Term
 	for _, n := range d.cluster.Nodes() {
-		if !isRunning(n) || d.network.apart.Has(n.ID()) {
+		if !isRunning(n) || d.network.isolated.Has(n.ID()) {
 			continue
 		}
 		if n.IsLeader() && (leader == nil || n.State().Term > leader.State().Term) {
@@ -88,7 +88,7 @@ func isVoter(n *core.Node) bool { return membership.IsVoter(n.Membership(), n.ID
 // campaignElsewhere makes any node but the given one campaign. It tends to choose one whose log can win.
 func campaignElsewhere(d *Director, except *core.Node) {
 	eligible := func(n *core.Node) bool {
-		available := isRunning(n) && !n.IsLeader() && !d.network.apart.Has(n.ID())
+		available := isRunning(n) && !n.IsLeader() && !d.network.isolated.Has(n.ID())
 		return n != except && available && (isVoter(n) || d.oneIn(8))
 	}
 	n, other := d.anyNode(eligible), d.anyNode(eligible)
@@ -111,7 +111,7 @@ func campaign(d *Director, n *core.Node) {
 		for _, other := range d.cluster.Nodes() {
 			trustsLeader := other.Options().CheckQuorum && other.State().Leader != 0 && !other.IsLeader()
 			if other != n && trustsLeader && !d.network.separates(n.ID(), other.ID()) {
-				d.then(core.ForgetLeader{Node: other.ID()})
+				d.addToPlan(core.ForgetLeader{Node: other.ID()})
 			}
 		}
 	}
@@ -119,14 +119,14 @@ func campaign(d *Director, n *core.Node) {
 		timeOut(d, n)
 		return
 	}
-	d.then(core.Campaign{Node: n.ID()})
+	d.addToPlan(core.Campaign{Node: n.ID()})
 }
 
 // timeOut advances a node's clock until its next timer fires: a leader sends heartbeats, and any other node
 // campaigns.
 func timeOut(d *Director, n *core.Node) {
 	if timer, has := n.Timer(); has {
-		d.then(core.Tick{Node: n.ID(), Count: timer.Ticks})
+		d.addToPlan(core.Tick{Node: n.ID(), Count: timer.Ticks})
 	}
 }
 
@@ -151,7 +151,7 @@ func write(d *Director, n *core.Node) {
 	id := d.receiverFor(n)
 	for range oneOf(d, 1, 1, 1, 2, 3) {
 		if requests := d.settings.Requests; len(requests) > 0 {
-			d.then(core.Propose{Node: id, Request: oneOf(d, requests...)})
+			d.addToPlan(core.Propose{Node: id, Request: oneOf(d, requests...)})
 			continue
 		}
 		d.writes++
@@ -160,27 +160,27 @@ func write(d *Director, n *core.Node) {
 		const sessions = 1000
 		s := session.ID{Client: "w" + strconv.Itoa(d.writes%sessions), Sequence: uint64(d.writes/sessions + 1)}
 		command := oneOf(d, "set ", "set ", "append ") + d.key() + " " + strconv.Itoa(d.writes)
-		d.then(core.Propose{Node: id, Request: s.Request(command)})
+		d.addToPlan(core.Propose{Node: id, Request: s.Request(command)})
 	}
 }
 
 func read(d *Director, n *core.Node) {
 	if d.settings.Reads {
-		d.then(core.Read{Node: d.receiverFor(n), Key: d.key()})
+		d.addToPlan(core.Read{Node: d.receiverFor(n), Key: d.key()})
 	}
 }
 
-// moveClient makes a simulated client send a request, or lose patience and send it again.
-func moveClient(d *Director, _ *core.Node) {
+// stepClient makes a simulated client send a request, or lose patience and send it again.
+func stepClient(d *Director, _ *core.Node) {
 	clients := d.cluster.Clients()
 	if len(clients) == 0 {
 		return
 	}
 	client := oneOf(d, clients...)
 	if _, waits := client.Waiting(); waits {
-		d.then(core.ClientAct{Client: client.ID()})
+		d.addToPlan(core.ClientAct{Client: client.ID()})
 	}
-	d.then(core.ClientAct{Client: client.ID()})
+	d.addToPlan(core.ClientAct{Client: client.ID()})
 }
 
 // peer returns a random node other than this one, or nil.
@@ -190,24 +190,24 @@ func (d *Director) peer(n *core.Node) *core.Node {
 
 func transfer(d *Director, n *core.Node) {
 	if to := d.peer(n); to != nil {
-		d.then(core.TransferLeader{Node: d.receiverFor(n), To: to.ID()})
+		d.addToPlan(core.TransferLeader{Node: d.receiverFor(n), To: to.ID()})
 	}
 }
 
 func reportUnreachable(d *Director, n *core.Node) {
 	if peer := d.peer(n); peer != nil {
-		d.then(core.ReportUnreachable{Node: n.ID(), Peer: peer.ID()})
+		d.addToPlan(core.ReportUnreachable{Node: n.ID(), Peer: peer.ID()})
 	}
 }
 
 // compact makes a node take a snapshot, and mostly discard the entries that it covers.
 func compact(d *Director, n *core.Node) {
-	if after := d.style.snapshotAfter; after == 0 || !isRunning(n) || n.Applied() < n.Disk().SnapshotIndex()+after {
+	if after := d.profile.snapshotAfter; after == 0 || !isRunning(n) || n.Applied() < n.Disk().SnapshotIndex()+after {
 		return
 	}
-	d.then(core.TakeSnapshot{Node: n.ID()})
+	d.addToPlan(core.TakeSnapshot{Node: n.ID()})
 	if !d.oneIn(5) {
-		d.then(core.Compact{Node: n.ID(), Index: n.Applied() - oneOf[core.Index](d, 0, 0, 0, 1)})
+		d.addToPlan(core.Compact{Node: n.ID(), Index: n.Applied() - oneOf[core.Index](d, 0, 0, 0, 1)})
 	}
 }
 
@@ -217,7 +217,7 @@ func compactAny(d *Director, leader *core.Node) { compact(d, oneOf(d, leader, d.
 // must be the next one.
 func sendSnapshot(d *Director, n *core.Node) {
 	if to := d.peer(n); to != nil && len(d.plan) == 0 && n.IsLeader() && n.Disk().SnapshotIndex() > 0 {
-		d.then(core.SendSnapshot{Node: n.ID(), To: to.ID()})
+		d.addToPlan(core.SendSnapshot{Node: n.ID(), To: to.ID()})
 	}
 }
 
@@ -242,19 +242,19 @@ func changeMembers(d *Director, n *core.Node) {
 		if d.settings.EmptyChanges && !unchecked && d.oneIn(40) {
 			change.Transition = core.TransitionExplicit // the library's documentation allows it
 		}
-		d.then(core.ProposeConfChange{Node: n.ID(), Change: change})
+		d.addToPlan(core.ProposeConfChange{Node: n.ID(), Change: change})
 	case len(d.cluster.Nodes()) < nodesMax && d.settings.AddsNodes && d.oneIn(3):
-		d.then(core.AddNodes{Count: 1})
+		d.addToPlan(core.AddNodes{Count: 1})
 	default:
-		if change := d.drawChange(members); change.Changes != "" {
-			d.then(core.ProposeConfChange{Node: n.ID(), Change: change})
+		if change := d.randomChange(members); change.Changes != "" {
+			d.addToPlan(core.ProposeConfChange{Node: n.ID(), Change: change})
 		}
 	}
 }
 
-// drawChange returns a change of up to four nodes. It leaves keptVoter alone, so that no series of changes removes
+// randomChange returns a change of up to four nodes. It leaves keptVoter alone, so that no series of changes removes
 // all voters, whichever of them are committed.
-func (d *Director) drawChange(members core.Membership) core.ConfChange {
+func (d *Director) randomChange(members core.Membership) core.ConfChange {
 	if len(members.Voters) == 0 {
 		return core.ConfChange{}
 	}
@@ -265,7 +265,7 @@ func (d *Director) drawChange(members core.Membership) core.ConfChange {
 	changed, voters := nodeset.Of(d.keptVoter), len(members.Voters)
 	for range oneOf(d, 1, 1, 1, 2, 2, 4) {
 		n := d.anyNode(func(n *core.Node) bool {
-			return !changed.Has(n.ID()) && (voters > d.style.votersMin || !slices.Contains(members.Voters, n.ID()))
+			return !changed.Has(n.ID()) && (voters > d.profile.votersMin || !slices.Contains(members.Voters, n.ID()))
 		})
 		if n == nil {
 			break
