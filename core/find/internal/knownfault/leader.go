@@ -29,10 +29,10 @@ type tornChanges struct{ forgotten, kept core.LogID }
 
 // campaign is a node's attempt to win a term.
 type campaign struct {
-	term core.Term
-	last core.LogID // the end of the log that the node asked for votes with
-	won  bool
-	lost bool // the node crashed before the term was on disk
+	term      core.Term
+	last      core.LogID // the end of the log that the node asked for votes with
+	won       bool
+	forgotten bool // the node crashed before the term was on disk
 }
 
 // onVoteRequest records a campaign that asks for votes before its term is on disk, as the library does with
@@ -47,17 +47,17 @@ func (t *Tracker) onVoteRequest(n *core.Node, m *raftpb.Message) {
 	}
 }
 
-// onStop marks the campaigns of which a crash has left no trace on the disk, and forgets the others.
-func (t *Tracker) onStop(n *core.Node) {
+// onNodeDown marks the campaigns of which a crash has left no trace on the disk, and forgets the others.
+func (t *Tracker) onNodeDown(n *core.Node) {
 	node := &t.nodes[n.ID()]
-	var lost []campaign
+	var forgotten []campaign
 	for _, c := range node.campaigns {
 		if c.term > n.Saved().Vote.Term {
-			c.lost = true
-			lost = append(lost, c)
+			c.forgotten = true
+			forgotten = append(forgotten, c)
 		}
 	}
-	node.campaigns = lost
+	node.campaigns = forgotten
 }
 
 // onTornWrite records what a crash between a write's entries and its hard state has lost.
@@ -86,9 +86,9 @@ func (t *Tracker) onWin(n *core.Node, s core.State, event int) {
 		return s.Commit < torn.forgotten.Index && inspect.TermAt(n, torn.kept.Index) == torn.kept.Term
 	}
 	if isTwoChangesBehind(node.torn) {
-		t.spread = append(t.spread, node.torn)
+		t.spreadTorn = append(t.spreadTorn, node.torn)
 	}
-	if slices.ContainsFunc(t.spread, isTwoChangesBehind) {
+	if slices.ContainsFunc(t.spreadTorn, isTwoChangesBehind) {
 		winsWrongly(TornChanges)
 	}
 	last := core.LogID{Index: inspect.LastIndex(n) - 1} // without the leader's no-op
@@ -98,7 +98,7 @@ func (t *Tracker) onWin(n *core.Node, s core.State, event int) {
 		if c.term != s.Term {
 			continue
 		}
-		if c.lost && (c.won || c.last != last) {
+		if c.forgotten && (c.won || c.last != last) {
 			winsWrongly(VoteForLostLog) // it leads the term again, or with votes for another log
 		}
 		node.campaigns[i].won = true

@@ -56,7 +56,7 @@ func (t *Tracker) observeRead(r inspect.Step) {
 	if !n.IsLeader() || n.State().Commit >= t.highestCommit {
 		return
 	}
-	fault := wrongShortcut(n)
+	fault := singleVoterFault(n)
 	if fault == "" && servesOnLease(n) && t.isOnTime(n, r.Cluster.Now()) {
 		fault = LeaseRead
 	}
@@ -68,8 +68,8 @@ func (t *Tracker) observeRead(r inspect.Step) {
 	}
 }
 
-// wrongShortcut returns the fault through which a leader confirms reads at once although it must not, or "".
-func wrongShortcut(n *core.Node) Fault {
+// singleVoterFault returns the fault through which a leader confirms reads at once although it must not, or "".
+func singleVoterFault(n *core.Node) Fault {
 	m, s := n.Membership(), n.State()
 	switch {
 	case !isSound(n) || len(m.Voters) != 1 || m.Joint():
@@ -92,7 +92,7 @@ func servesOnLease(n *core.Node) bool {
 // needs that, so it is not to blame otherwise.
 func (t *Tracker) isOnTime(n *core.Node, now core.Time) bool {
 	timer, _ := n.Timer()
-	return !t.hadWrongClock && timer.Due >= now
+	return !t.hadClockFault && timer.Due >= now
 }
 
 // onAnswer records that a stale read was answered from an outdated state.

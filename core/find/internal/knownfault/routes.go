@@ -19,7 +19,7 @@ type Route struct {
 	c      *core.Cluster
 	// leader and other are the nodes that the route is about; see chooseNodes.
 	leader, other *core.Node
-	changeAt      core.Index // the index of the change that beginChange has proposed
+	changeIndex   core.Index // the index of the change that beginChange has proposed
 
 	EndsStuck bool // it leads to a fault that costs progress
 }
@@ -129,8 +129,8 @@ func (p *Route) finishReadys(n **core.Node) phase {
 	}
 }
 
-// keepVoters returns the phases that choose a leader, and remove other voters until count are left.
-func (p *Route) keepVoters(count int) []phase {
+// reduceVotersTo returns the phases that choose a leader, and remove other voters until count are left.
+func (p *Route) reduceVotersTo(count int) []phase {
 	var index core.Index
 	return []phase{p.chooseNodes(), func() (core.Event, bool) {
 		p.other = p.otherVoter(p.leader)
@@ -173,8 +173,8 @@ func (p *Route) win(node **core.Node) phase {
 	}
 }
 
-// tearOffHardState returns a phase that crashes the other node between the entries and the hard state of a write.
-func (p *Route) tearOffHardState() phase {
+// crashBeforeHardState returns a phase that crashes the other node between the entries and the hard state of a write.
+func (p *Route) crashBeforeHardState() phase {
 	return func() (core.Event, bool) {
 		if records, whole := p.other.NextWrite(); records > 1 && !whole {
 			return core.Crash{Node: p.other.ID(), How: core.CrashTorn, Keep: records - 1}, true
@@ -202,8 +202,8 @@ func (p *Route) toTornChanges() []phase {
 			oneEvent(func() core.Event { return core.Pause{Node: p.other.ID()} }),
 			oneEvent(func() core.Event { return core.AddNodes{Count: 2} }),
 		},
-		p.change("v%d", func() core.NodeID { return p.newest() - 1 }, core.TransitionAuto),
-		p.change("v%d", p.newest, core.TransitionAuto),
+		p.change("v%d", func() core.NodeID { return p.newestNode() - 1 }, core.TransitionAuto),
+		p.change("v%d", p.newestNode, core.TransitionAuto),
 		[]phase{
 			oneEvent(func() core.Event { return core.Resume{Node: p.other.ID()} }),
 			func() (core.Event, bool) {
@@ -212,9 +212,9 @@ func (p *Route) toTornChanges() []phase {
 						return core.Deliver{Msg: m.ID, Now: true}, false
 					}
 				}
-				return isolate(p.leader.ID(), p.newest()-1, p.newest()), true
+				return isolate(p.leader.ID(), p.newestNode()-1, p.newestNode()), true
 			},
-			p.tearOffHardState(), p.restartOther(),
+			p.crashBeforeHardState(), p.restartOther(),
 		},
 		p.write(&p.leader),
 		[]phase{p.win(&p.other)},
@@ -243,7 +243,7 @@ func (p *Route) toVoteForLostLog() []phase {
 // toRemovedLeader lets the leader of two voters remove itself. The other one takes over and writes.
 func (p *Route) toRemovedLeader() []phase {
 	return slices.Concat(
-		p.keepVoters(2),
+		p.reduceVotersTo(2),
 		p.change("r%d", func() core.NodeID { return p.leader.ID() }, core.TransitionAuto),
 		[]phase{
 			until(func() bool { return len(p.other.Membership().Voters) == 1 }),
@@ -258,7 +258,7 @@ func (p *Route) toRemovedLeader() []phase {
 // toEarlyRead crashes a single voter that has just confirmed a write, and reads as soon as it leads again.
 func (p *Route) toEarlyRead() []phase {
 	return slices.Concat(
-		p.keepVoters(1), // the leader is also the other node
+		p.reduceVotersTo(1), // the leader is also the other node
 		p.write(&p.leader),
 		[]phase{
 			oneEvent(func() core.Event { return core.Crash{Node: p.leader.ID()} }),
@@ -296,7 +296,7 @@ func (p *Route) toEntryInTerm0() []phase {
 		oneEvent(func() core.Event { return isolate(p.other.ID()) }),
 		p.win(&p.leader), heal,
 		oneEvent(func() core.Event { return isolate(p.leader.ID(), p.other.ID()) }),
-		p.tearOffHardState(), heal,
+		p.crashBeforeHardState(), heal,
 		oneEvent(func() core.Event { return isolate(p.leader.ID()) }),
 		p.restartOther(),
 		oneEvent(func() core.Event { return core.Campaign{Node: nodes[2%len(nodes)].ID()} }),
@@ -305,5 +305,5 @@ func (p *Route) toEntryInTerm0() []phase {
 
 // toNoVoterLeft removes one voter after the other.
 func (p *Route) toNoVoterLeft() []phase {
-	return append(p.keepVoters(1), p.change("r%d", func() core.NodeID { return p.leader.ID() }, core.TransitionAuto)[0])
+	return append(p.reduceVotersTo(1), p.change("r%d", func() core.NodeID { return p.leader.ID() }, core.TransitionAuto)[0])
 }

@@ -21,8 +21,8 @@ var stuckRoutes = []func(*Route) []phase{
 	(*Route).toAheadInTerms,
 }
 
-// losing returns a phase that lets the cluster run until a condition holds, and drops the messages that match.
-func (p *Route) losing(matches func(*core.Message) bool, holds func() bool) phase {
+// dropUntil returns a phase that lets the cluster run until a condition holds, and drops the messages that match.
+func (p *Route) dropUntil(matches func(*core.Message) bool, holds func() bool) phase {
 	return func() (core.Event, bool) {
 		for _, m := range p.c.InFlight() {
 			if !m.Local() && matches(m) {
@@ -42,7 +42,7 @@ func (p *Route) beginChange(changes func() string, transition core.Transition) [
 	return []phase{
 		until(p.isIdle),
 		oneEvent(func() core.Event {
-			p.changeAt = inspect.LastIndex(p.leader) + 1
+			p.changeIndex = inspect.LastIndex(p.leader) + 1
 			return p.propose(changes(), transition)
 		}),
 		p.finishReadys(&p.leader),
@@ -60,16 +60,16 @@ func (p *Route) isIdle() bool {
 	return p.leader.Applied() == last
 }
 
-func (p *Route) hasApplied(n *core.Node) bool { return n.Applied() >= p.changeAt }
+func (p *Route) hasApplied(n *core.Node) bool { return n.Applied() >= p.changeIndex }
 
-// tellsOfCommit reports whether a message says that the change is committed.
-func (p *Route) tellsOfCommit(m *core.Message) bool {
-	return core.Index(m.Raft.GetCommit()) >= p.changeAt
+// announcesCommit reports whether a message says that the change is committed.
+func (p *Route) announcesCommit(m *core.Message) bool {
+	return core.Index(m.Raft.GetCommit()) >= p.changeIndex
 }
 
 // hasLaterEntry reports whether a message has an entry that follows the change.
 func (p *Route) hasLaterEntry(m *core.Message) bool {
-	isLater := func(e *raftpb.Entry) bool { return core.Index(e.GetIndex()) > p.changeAt }
+	isLater := func(e *raftpb.Entry) bool { return core.Index(e.GetIndex()) > p.changeIndex }
 	return slices.ContainsFunc(m.Raft.GetEntries(), isLater)
 }
 
@@ -81,10 +81,10 @@ func (p *Route) addNode() phase {
 	return oneEvent(func() core.Event { return core.AddNodes{Count: 1} })
 }
 
-func (p *Route) newest() core.NodeID { return core.NodeID(len(p.c.Nodes())) }
+func (p *Route) newestNode() core.NodeID { return core.NodeID(len(p.c.Nodes())) }
 
-// third returns a voter that is neither the leader nor the other node, or else the other node.
-func (p *Route) third() core.NodeID {
+// thirdVoter returns a voter that is neither the leader nor the other node, or else the other node.
+func (p *Route) thirdVoter() core.NodeID {
 	for _, id := range p.leader.Membership().Voters {
 		if id != p.leader.ID() && id != p.other.ID() {
 			return id
@@ -96,12 +96,12 @@ func (p *Route) third() core.NodeID {
 // toLongestAtRemoved lets the leader of two voters remove itself. The other one gets neither the commit nor the next entry.
 func (p *Route) toLongestAtRemoved() []phase {
 	return slices.Concat(
-		p.keepVoters(2),
+		p.reduceVotersTo(2),
 		p.beginChange(func() string { return fmt.Sprintf("r%d", uint64(p.leader.ID())) }, core.TransitionAuto),
 		[]phase{
 			p.proposeWrite(),
-			p.losing(
-				func(m *core.Message) bool { return p.tellsOfCommit(m) || p.hasLaterEntry(m) },
+			p.dropUntil(
+				func(m *core.Message) bool { return p.announcesCommit(m) || p.hasLaterEntry(m) },
 				func() bool { return p.hasApplied(p.leader) && !p.leader.HasReady() },
 			),
 		},
@@ -111,28 +111,28 @@ func (p *Route) toLongestAtRemoved() []phase {
 // toLongestAtLearner promotes a learner. Only the voters hear of the commit, and only the learner gets the next entry.
 func (p *Route) toLongestAtLearner() []phase {
 	isLost := func(m *core.Message) bool {
-		if m.To() == p.newest() {
-			return p.tellsOfCommit(m)
+		if m.To() == p.newestNode() {
+			return p.announcesCommit(m)
 		}
 		return p.hasLaterEntry(m)
 	}
 	return slices.Concat(
-		p.keepVoters(3),
+		p.reduceVotersTo(3),
 		[]phase{p.addNode()},
-		p.change("l%d", p.newest, core.TransitionAuto),
-		p.beginChange(func() string { return fmt.Sprintf("v%d", uint64(p.newest())) }, core.TransitionAuto),
-		[]phase{p.proposeWrite(), p.losing(isLost, func() bool { return p.hasApplied(p.other) })},
+		p.change("l%d", p.newestNode, core.TransitionAuto),
+		p.beginChange(func() string { return fmt.Sprintf("v%d", uint64(p.newestNode())) }, core.TransitionAuto),
+		[]phase{p.proposeWrite(), p.dropUntil(isLost, func() bool { return p.hasApplied(p.other) })},
 	)
 }
 
 // toReadAtLastVoter removes the second of two voters while a read waits for its confirmation.
 func (p *Route) toReadAtLastVoter() []phase {
 	return slices.Concat(
-		p.keepVoters(2),
+		p.reduceVotersTo(2),
 		p.beginChange(func() string { return fmt.Sprintf("r%d", uint64(p.other.ID())) }, core.TransitionAuto),
 		[]phase{
 			oneEvent(func() core.Event { return core.Read{Node: p.leader.ID(), Key: "x"} }),
-			p.losing(ofType(raftpb.MsgHeartbeatResp), func() bool { return p.hasApplied(p.leader) }),
+			p.dropUntil(ofType(raftpb.MsgHeartbeatResp), func() bool { return p.hasApplied(p.leader) }),
 		},
 	)
 }
@@ -148,7 +148,7 @@ func (p *Route) toDroppedLeave() []phase {
 		p.beginChange(func() string { return fmt.Sprintf("v%d", uint64(p.other.ID())) }, core.TransitionImplicit),
 		[]phase{
 			oneEvent(func() core.Event { return core.TransferLeader{Node: p.leader.ID(), To: p.other.ID()} }),
-			p.losing(ofType(raftpb.MsgTimeoutNow), hasGivenUp),
+			p.dropUntil(ofType(raftpb.MsgTimeoutNow), hasGivenUp),
 		},
 	)
 }
@@ -157,9 +157,9 @@ func (p *Route) toDroppedLeave() []phase {
 func (p *Route) toLaterTerm() []phase {
 	var removed core.NodeID
 	return slices.Concat(
-		p.keepVoters(3),
+		p.reduceVotersTo(3),
 		[]phase{oneEvent(func() core.Event {
-			removed = p.third()
+			removed = p.thirdVoter()
 			return isolate(removed)
 		})},
 		p.change("r%d", func() core.NodeID { return removed }, core.TransitionAuto),
@@ -167,7 +167,7 @@ func (p *Route) toLaterTerm() []phase {
 		[]phase{
 			until(func() bool { return p.hasApplied(p.other) }),
 			oneEvent(func() core.Event { return core.Heal{} }),
-			p.losing(
+			p.dropUntil(
 				func(m *core.Message) bool { return m.From() == removed && m.To() == p.leader.ID() },
 				func() bool { return p.other.Saved().Vote.Term > p.leader.State().Term },
 			),
@@ -179,10 +179,10 @@ func (p *Route) toLaterTerm() []phase {
 func (p *Route) toAheadInTerms() []phase {
 	const termsAhead = 3
 	return slices.Concat(
-		p.keepVoters(3),
+		p.reduceVotersTo(3),
 		[]phase{p.addNode()},
-		p.beginChange(func() string { return fmt.Sprintf("v%d r%d", uint64(p.newest()), uint64(p.third())) }, core.TransitionAuto),
-		[]phase{p.losing(
+		p.beginChange(func() string { return fmt.Sprintf("v%d r%d", uint64(p.newestNode()), uint64(p.thirdVoter())) }, core.TransitionAuto),
+		[]phase{p.dropUntil(
 			func(m *core.Message) bool { return m.From() == p.other.ID() || m.To() == p.other.ID() },
 			func() bool { return p.other.Saved().Vote.Term >= p.leader.State().Term+termsAhead },
 		)},
