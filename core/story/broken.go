@@ -9,8 +9,8 @@ import (
 	"glassraft/core/say"
 )
 
-// brokenState tracks what has been told. Only the first violation of a property and the first effect of a driver's bug or
-// of a missing rule are news: a broken cluster can repeat them forever.
+// brokenState records which violations, driver bugs and ignored rules the story already contains. Each property, bug
+// and rule is told only once, because a broken cluster can repeat them forever.
 type brokenState struct {
 	violations int    // number of the checker's violations that have been seen
 	properties uint64 // bit set of check.Property

@@ -13,11 +13,11 @@ import (
 	"glassraft/core/say"
 )
 
-// canvass follows the vote requests of one campaign.
+// canvass tracks the vote requests of one campaign, and what became of them.
 type canvass struct {
-	requests [core.NodesMax + 1]uint32 // their sequence numbers, by voter
+	requests [core.NodesMax + 1]uint32 // by voter: the MsgID.Seq of the request, or 0
 	reached  nodeset.Set               // the voters that got a request
-	voted    nodeset.Set               // those that have sent their votes
+	voted    nodeset.Set               // the voters that have sent a granted vote
 	setbacks setbacks
 }
 
@@ -26,8 +26,8 @@ type setback uint8
 
 const (
 	oldLog   setback = iota
-	shortLog         // like oldLog, if the voter lacks core.RuleLastTermFirst
-	leased
+	shortLog         // like oldLog, but the voter compares only lengths (core.RuleLastTermFirst is off)
+	leased           // the voter ignored the request, because it had recently heard from a leader
 	voterDown
 	voterPaused
 	diskHung
@@ -41,7 +41,7 @@ const (
 // setbacks holds the voters for each setback.
 type setbacks [setbackCount]nodeset.Set
 
-// set replaces what was known about a voter, because the network may deliver a request twice.
+// set records a voter's setback. It replaces any earlier one, because the network may deliver a request twice.
 func (s *setbacks) set(voter core.NodeID, why setback) {
 	s.clear(voter)
 	s[why] = s[why].With(voter)
@@ -63,7 +63,7 @@ func (s setbacks) kinds() (has [setbackCount]bool) {
 
 func (s setbacks) isEmpty() bool { return s == setbacks{} }
 
-// describe returns why some candidates lost.
+// describe puts the setbacks into words, as the reason why the candidates lost.
 func (s setbacks) describe(candidates nodeset.Set) string {
 	texts := [setbackCount]struct{ singular, plural say.Text }{
 		oldLog:      {"its log was not up to date", "their logs were not up to date"},
@@ -136,7 +136,8 @@ func (n *Narrator) onVoteMessageLost(fx core.MessageLost) {
 	}
 }
 
-// followVoteRequest records the voter's decision, if a delivered message is a request of a current campaign.
+// followVoteRequest records the voter's decision, if the delivered message is a vote request of its sender's current
+// campaign.
 func (n *Narrator) followVoteRequest(delivered core.MsgID) {
 	c := &n.elections.nodes[delivered.From]
 	if c.role != core.Candidate && c.role != core.PreCandidate {
@@ -160,8 +161,8 @@ func (n *Narrator) followVoteRequest(delivered core.MsgID) {
 	}
 }
 
-// whyRefused returns the first of its checks that made a voter refuse a candidate just now. The library logs no reason, but it
-// checks only the term, its vote and the logs, in this order.
+// whyRefused works out why a voter has just refused a candidate. etcd/raft logs no reason, but it checks only the term,
+// the voter's earlier vote and the logs, in this order.
 func (c *electionNode) whyRefused(candidate core.NodeID, voter *core.Node) setback {
 	term, state := c.term, voter.State()
 	if c.role == core.PreCandidate {
@@ -179,7 +180,8 @@ func (c *electionNode) whyRefused(candidate core.NodeID, voter *core.Node) setba
 	return oldLog
 }
 
-// decisiveSetbacks returns the setbacks that were enough to make a node's campaign fail. It returns none if they were not.
+// decisiveSetbacks returns the setbacks that explain why a node's campaign failed. The result is empty if the node
+// could have won despite all known setbacks.
 func (n *Narrator) decisiveSetbacks(id core.NodeID) setbacks {
 	c, candidate := &n.elections.nodes[id], n.node(id)
 	if !candidate.Up() {
@@ -200,7 +202,8 @@ func (n *Narrator) decisiveSetbacks(id core.NodeID) setbacks {
 	if wouldElect(candidate, ^all.voters()) {
 		return setbacks{}
 	}
-	for why := range slices.Backward(all[:]) { // Leave out what made no difference.
+	// Omit each kind of setback without which the node would still have lost.
+	for why := range slices.Backward(all[:]) {
 		rest := all
 		rest[why] = 0
 		if !wouldElect(candidate, ^rest.voters()) {

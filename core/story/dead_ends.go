@@ -7,9 +7,11 @@ import (
 	"glassraft/core/say"
 )
 
-// This file tells why a cluster makes no progress although a majority can talk. Package deadend recognises that.
+// This file describes dead ends: states in which a cluster makes no progress although a majority can communicate.
+// Package deadend detects them.
 
-// tellDeadEnd explains why a node's timeout achieves nothing. It skips the dead end that it told last, unless there has been an election since.
+// tellDeadEnd checks for a dead end when a node's timer fires. It doesn't repeat the dead end that it told last, unless
+// an election has been won since.
 func (n *Narrator) tellDeadEnd(fx core.TimerFired) {
 	node := n.node(fx.Node)
 	c := &n.elections.nodes[fx.Node]
@@ -28,7 +30,8 @@ func (n *Narrator) tellDeadEnd(fx core.TimerFired) {
 	}
 }
 
-// whyHeartbeatIsIgnored describes a non-voter that ignores the leader. It has no election timer, so the leader's timer triggers the check.
+// whyHeartbeatIsIgnored describes a non-voter that ignores the leader, if there is one. A non-voter has no election
+// timer, so the leader's timer triggers this check.
 func (n *Narrator) whyHeartbeatIsIgnored(leader *core.Node) Item {
 	if leader != deadend.Leader(n.cluster) { // It is right to ignore a leader that has been replaced.
 		return Item{}
@@ -42,7 +45,7 @@ func (n *Narrator) whyHeartbeatIsIgnored(leader *core.Node) Item {
 	return Item{}
 }
 
-// whyCampaignIsInVain tells of the dead end that a candidate is in, if any.
+// whyCampaignIsInVain describes the dead end that a candidate is in. The item is empty if there is none.
 func (n *Narrator) whyCampaignIsInVain(candidate *core.Node) Item {
 	if leader := deadend.Leader(n.cluster); leader != nil {
 		return describeIgnoredLeader(deadend.IgnoredLeader(n.cluster, leader, candidate), leader.ID())
@@ -73,7 +76,7 @@ func (n *Narrator) whyCampaignIsInVain(candidate *core.Node) Item {
 	return Item{}
 }
 
-// describeIgnoredLeader returns the item for a result of deadend.IgnoredLeader, which is empty if there is no dead end.
+// describeIgnoredLeader describes a result of deadend.IgnoredLeader. The item is empty if there is no dead end.
 func describeIgnoredLeader(end deadend.DeadEnd, leader core.NodeID) Item {
 	var cause string
 	switch {
@@ -89,7 +92,8 @@ func describeIgnoredLeader(end deadend.DeadEnd, leader core.NodeID) Item {
 	return Item{Text: say.Fill("{node} ignores the leader, {leader}", end.Node, leader), Cause: cause}
 }
 
-// tellStaysJoint tells that a leader whose hand-over has failed has no reason left to leave a joint configuration.
+// tellStaysJoint runs after a failed leadership transfer. It adds an item if the leader is left in a joint
+// configuration, with nothing that would make it try to leave again.
 func (n *Narrator) tellStaysJoint(id core.NodeID) {
 	if deadend.StaysJoint(n.node(id)) {
 		n.tell(Item{

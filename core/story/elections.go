@@ -17,30 +17,30 @@ type electionState struct {
 	split   votes.Split // the split vote that the current event completes
 	leader  core.NodeID // the node that won last; 0 before the first leader
 	wins    int         // the number of elections won since the last action or request
-	deadEnd say.Text    // the dead end that the story has told since the last election; may be empty
+	deadEnd say.Text    // the text of the latest dead end told since an election was won; may be empty
 }
 
 // electionNode is what the story knows about a node's role.
 type electionNode struct {
 	role core.Role
 	term core.Term
-	span int // for a leader: the index of its span
-	// toldVoteless reports that the story has told that this leader is no voter.
+	span int // for a leader: its index in Story.leaders
+	// toldVoteless is set once the story has said that this leader is not a voter.
 	toldVoteless bool
 	order        campaignOrder // for a leader
-	forwarded    *core.Message // the latest request for a hand-over that it has passed on
+	forwarded    *core.Message // the latest MsgTransferLeader that the node has forwarded
 
-	// withheld holds the followers of which the story has told that this leader sends them no snapshot.
+	// withheld holds the followers for which the story has already said that this leader is withholding a snapshot.
 	withheld nodeset.Set
 
-	// These describe a campaign.
-	began   int // the event
-	motive  string
+	// These describe the node's latest campaign.
+	began   int    // the event number
+	motive  string // why the node campaigned; may be empty
 	canvass canvass
 }
 
-// winsMax is the number of elections in a row that are turning points. If leaders keep changing although nobody does
-// anything, the later ones are repetitions.
+// winsMax is the number of consecutive election wins that count as turning points. If the leader keeps changing without
+// any action or request, further wins are merged into one item.
 const winsMax = 3
 
 func (n *Narrator) onStateChanged(fx core.StateChanged) {
@@ -60,7 +60,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 	case c.role == core.PreCandidate && after.Role == core.Follower && !n.decisiveSetbacks(id).isEmpty():
 		n.tellCampaignFailed(id, core.PreCandidate)
 	}
-	// A campaign keeps its motive through the pre-vote. Each timeout has a motive of its own.
+	// A node keeps its motive when it moves from the pre-vote to the election. A new timeout or order replaces it.
 	isPrompted := n.event.Kind() == core.KindCampaign || n.hadEffect(core.KindTimerFired) || orderedBy != 0
 	if c.role == core.Follower || c.role == core.Leader || isPrompted {
 		c.motive = ""
@@ -79,7 +79,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 	}
 }
 
-// onTimerFired notices a pre-candidate that starts again, which doesn't change its state.
+// onTimerFired handles a pre-candidate that times out and starts another pre-vote. That causes no core.StateChanged.
 func (n *Narrator) onTimerFired(fx core.TimerFired) {
 	if fx.Election && n.elections.nodes[fx.Node].role == core.PreCandidate {
 		n.tellCampaignFailed(fx.Node, core.PreCandidate)
@@ -177,7 +177,7 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 	n.story.leaders = n.beginSpan(n.story.leaders, Span{Node: id, Term: c.term})
 }
 
-// tellVotesForStranger tells of voters that have helped to elect a node that is not in their configuration.
+// tellVotesForStranger adds an item if some voters helped to elect a node that is not in their configuration.
 func (n *Narrator) tellVotesForStranger(winner core.NodeID, voters nodeset.Set) {
 	var unaware nodeset.Set
 	for id := range voters.All() {
@@ -218,7 +218,8 @@ func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.St
 	n.tellFold(f, item.as(KindPlain))
 }
 
-// whySteppedDown says why a leader steps down. If several is true, the same holds for other leaders.
+// whySteppedDown says why a leader steps down. If several is true, it words the reason for an item about several
+// leaders.
 func (n *Narrator) whySteppedDown(id core.NodeID, term core.Term, after core.State, several bool) string {
 	d, delivered := n.event.(core.Deliver)
 	switch node := n.node(id); {
@@ -234,6 +235,7 @@ func (n *Narrator) whySteppedDown(id core.NodeID, term core.Term, after core.Sta
 	return ""
 }
 
+// tellElectionLost handles a candidate whose election has ended without a win.
 func (n *Narrator) tellElectionLost(id core.NodeID) {
 	s := &n.elections
 	c := &s.nodes[id]
@@ -256,7 +258,7 @@ func (n *Narrator) tellElectionLost(id core.NodeID) {
 		text := say.Fill("{nodes} lost term {term}", listOf(f.nodes), c.term)
 		// Translators: "it" is the election.
 		n.tellFold(f, Item{Text: text, Term: c.term, Cause: say.Fill("{winner} won it", winner)}.as(KindPlain))
-	case !votes.HasCandidate(n.cluster, c.term): // otherwise that candidate may still win, or it reports the split
+	case !votes.HasCandidate(n.cluster, c.term): // A remaining candidate may still win, or will report the split.
 		n.tellCampaignFailed(id, core.Candidate)
 	}
 }

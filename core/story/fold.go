@@ -7,19 +7,19 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// fold is an item that absorbs repetitions. It stays open until the next turning point (a fault, a repair or a new leader),
-// so that what happened after such a point is never counted before it.
+// fold tracks an item into which repetitions are merged. It stays open until the next turning point, so that an event
+// after that point is never counted in an item before it.
 type fold struct {
 	key   foldKey
-	item  int         // index of the item; -1 until it is told
+	item  int         // index of the item in the story; -1 until it is added
 	count int         // number of occurrences, including the current one
 	nodes nodeset.Set // the nodes of all occurrences
 
-	setbacks setbacks // for failed campaigns: those of all occurrences
-	inDoubt  int      // for clients: how many of the occurrences are in doubt
+	setbacks setbacks // for failed campaigns: the setbacks of all occurrences
+	inDoubt  int      // for simulated clients: how many of the requests ended as core.InDoubt
 }
 
-// foldKey says which occurrences are repetitions of each other.
+// foldKey identifies a fold. Occurrences with equal keys count as repetitions.
 type foldKey struct {
 	subject, detail string
 	node            core.NodeID
@@ -32,7 +32,8 @@ type foldKey struct {
 // foldDistanceMax is the number of later items after which a fold closes. It bounds the cost of replacing an item.
 const foldDistanceMax = 16
 
-// addToFold counts an occurrence on a node, which may be 0, and returns its fold. The result is valid until the next call.
+// addToFold counts an occurrence in the fold for key, opening one if necessary, and returns the fold. node may be 0.
+// The caller then passes the fold to tellFold. The pointer is valid until the next call.
 func (w *writer) addToFold(key foldKey, node core.NodeID) *fold {
 	i := slices.IndexFunc(w.folds, func(f fold) bool { return f.key == key })
 	if i < 0 {
@@ -48,7 +49,7 @@ func (w *writer) addToFold(key foldKey, node core.NodeID) *fold {
 	return f
 }
 
-// tellFold adds the item of a fold, or replaces it.
+// tellFold adds a fold's item to the story, or replaces the item if it is already there.
 func (w *writer) tellFold(f *fold, item Item) {
 	if f.item < 0 {
 		f.item = w.story.Len()

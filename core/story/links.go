@@ -12,8 +12,8 @@ type linkState struct {
 	burst linkBurst
 }
 
-// linkBurst is an item for single links that were cut, or repaired, one after the other: cutting both directions of a link
-// takes two events.
+// linkBurst merges consecutive cuts, or consecutive repairs, of single links into one item. For example, cutting both
+// directions of a link takes two events.
 type linkBurst struct {
 	fold
 	kind               core.EventKind
@@ -44,7 +44,7 @@ func (l *linkState) groups(nodes int) string {
 	return say.Join("{group} | {next}", rows...)
 }
 
-// tellLinksChanged tells a Cut, a Partition or a Heal.
+// tellLinksChanged handles a Cut, Partition or Heal event.
 func (w *actionWriter) tellLinksChanged() {
 	l := &w.actions.links
 	wasCut := l.anyCut()

@@ -1,12 +1,12 @@
 package story
 
-// list is an immutable list that shares its beginning with the lists it was made from; nil is the empty list. So a history
-// can keep the story of every event, and a checkpoint copies nothing. Appending takes constant time, and indexing
-// logarithmic time (Myers, "An applicative random-access stack", 1983).
+// list is an immutable list that shares a prefix with the lists it was made from; nil is the empty list. This lets a
+// history.History store the story as of every event, and take checkpoints without copying items. Appending takes
+// constant time, and indexing logarithmic time (Myers, "An applicative random-access stack", 1983).
 type list[T any] struct {
 	last   *T
 	rest   *list[T] // the list without last
-	jump   *list[T] // a shorter beginning of the list, for skipping
+	jump   *list[T] // a shorter prefix of the list, for skipping
 	length int
 }
 
@@ -39,7 +39,8 @@ func (l *list[T]) at(i int) T {
 	return *l.last
 }
 
-// splice returns the list with v in place of count elements from index i on. It copies the links after them.
+// splice returns a list in which v replaces count elements, starting at index i. Its cost grows with the number of
+// later elements.
 func (l *list[T]) splice(i, count int, v T) *list[T] {
 	var later []*T
 	for ; l.len() > i; l = l.rest {

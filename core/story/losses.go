@@ -9,10 +9,12 @@ import (
 	"glassraft/core/say"
 )
 
-// lossState remembers lost messages. The story blames no link that hasn't lost one.
+// lossState records lost messages, because the story blames a link only after it has actually lost one.
 type lossState struct {
-	lost   [core.NodesMax + 1]nodeset.Set // by sender: the receivers to which its latest messages were lost
-	missed [core.NodesMax + 1]nodeset.Set // by follower: the leaders whose messages to it were lost since it last answered one
+	lost [core.NodesMax + 1]nodeset.Set // by sender: the receivers to which its latest messages were lost
+	// missed holds, by follower, the leaders whose heartbeats or appends were lost since the follower's latest
+	// response.
+	missed [core.NodesMax + 1]nodeset.Set
 }
 
 func (n *Narrator) onMessageLost(fx core.MessageLost) {
@@ -37,7 +39,8 @@ func (n *Narrator) noteLoss(from, to core.NodeID) {
 	s.lost[from] = s.lost[from].With(to)
 }
 
-// updateLossesOnSend notes a new message. One that is sent into a cut is lost at once, whenever it would have arrived.
+// updateLossesOnSend records a newly sent message. If the message is certain to be lost, as on a cut link, it counts as
+// lost now rather than at its arrival time.
 func (n *Narrator) updateLossesOnSend(m *core.Message) {
 	s := &n.losses
 	if m.Lost() {
@@ -50,7 +53,8 @@ func (n *Narrator) updateLossesOnSend(m *core.Message) {
 	}
 }
 
-// confirmsBlockedLinks reports whether each link that costs a node its majority has lost a message.
+// confirmsBlockedLinks reports whether each blocked link that keeps node id from a majority has actually lost a
+// message. r is the node's reach.
 func (s *lossState) confirmsBlockedLinks(id core.NodeID, r ledger.Reach) bool {
 	for peer := range (r.Unheard & r.Lacking()).All() {
 		if !s.lost[peer].Has(id) {

@@ -15,7 +15,7 @@ import (
 
 // membershipState tracks the newest configuration. Each change is told once, when the first node applies it.
 type membershipState struct {
-	index  core.Index // the entry of the newest change
+	index  core.Index // the log index of the newest change
 	latest core.Membership
 }
 
@@ -55,7 +55,8 @@ func changeText(change core.ConfChange, from core.Membership) say.Text {
 	return say.List(words)
 }
 
-// tellIfChangeRefused tells if the leader has appended an empty entry instead of a change.
+// tellIfChangeRefused tells that a membership change was refused, if the leader has appended an empty entry in its
+// place.
 func (n *Narrator) tellIfChangeRefused(r *request, fx core.RequestAppended) {
 	leader := n.node(fx.Leader)
 	if !leader.Up() || !logged.Contains(n.effects, logged.ChangeRefused) {
@@ -115,7 +116,7 @@ func majorityText(voters []core.NodeID, single, several say.Text) string {
 	return say.Fill(pick(len(voters) == 1, single, several), rowOf(nodeset.Of(voters...)))
 }
 
-// tellVotelessLeader tells that a node stays the leader although a change has taken its vote.
+// tellVotelessLeader tells that a node remains the leader although a change has removed or demoted it.
 func (n *Narrator) tellVotelessLeader(fx core.MembershipChanged) {
 	c := &n.elections.nodes[fx.Node]
 	told := c.toldVoteless

@@ -8,9 +8,7 @@ import (
 	"glassraft/core/say"
 )
 
-// This file names sets of nodes in texts.
-
-// namesMax is the number of nodes that a text names. More are only counted.
+// namesMax is the largest number of nodes that a text lists by name. For more nodes, it gives their count.
 const namesMax = 5
 
 // listOf returns "S1, S2 and S3", or "12 nodes".
@@ -33,7 +31,8 @@ func rowOf(nodes nodeset.Set) string {
 	return strings.Join(names, " ")
 }
 
-// fillFor fills in singular for a set of one node, and otherwise plural. Their first name stands for the nodes.
+// fillFor fills in the singular template if there is one node, and the plural template otherwise. The first placeholder
+// gets the list of nodes, and the others get the values.
 func fillFor(nodes nodeset.Set, singular, plural say.Text, values ...any) string {
 	return say.Fill(english.Choose(nodes.Len(), singular, plural), append([]any{listOf(nodes)}, values...)...)
 }

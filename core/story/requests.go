@@ -16,9 +16,10 @@ import (
 	"glassraft/fsm"
 )
 
-// The ledger knows what became of each request. This file notes what happened on the way, and fates.go tells both.
+// The ledger knows what became of each request. This file records details that explain why, such as a lost message.
+// fates.go turns both into items.
 
-// requestState tracks the requests that have more to tell, and the latest writes that were acknowledged.
+// requestState tracks the requests about which the story may have more to say, and the latest acknowledged writes.
 type requestState struct {
 	open              []request // oldest first
 	acknowledged      [acknowledgedMax]acknowledgedWrite
@@ -26,12 +27,13 @@ type requestState struct {
 
 	nextOverdue core.Time // no request becomes overdue before this time
 
-	changed bool // the current event brought evidence
-	recheck bool // a request may have got stuck
+	changed bool // the current event may have decided a request; see settleRequests
+	recheck bool // a request may have got stuck; see tellWhatIsStuck
 }
 
 const (
-	// openMax limits the requests that are followed: the fate of one that is in doubt may stay open forever.
+	// openMax limits the number of tracked requests, because the fate of a request that is in doubt may never be
+	// decided.
 	openMax = core.PendingMax
 	// acknowledgedMax is the number of acknowledged writes that are remembered, in case a broken cluster loses one.
 	acknowledgedMax = 16
@@ -45,24 +47,25 @@ type request struct {
 	name string // what its items call it: "x = 2", "a read of x"
 	sent core.Time
 
-	storedOn      nodeset.Set // the nodes that have its first entry on disk
-	overwrittenOn nodeset.Set // the nodes on whose disk that was overwritten
-	overwrittenBy string      // what overwrote it last: "S3’s log"
+	storedOn      nodeset.Set // the nodes that have the attempt's first entry on disk
+	overwrittenOn nodeset.Set // the nodes on whose disk the entry was overwritten
+	overwrittenBy string      // what last overwrote the entry: "S3’s log"
 
 	// These are for reads.
-	message     core.MsgID  // the latest one about it
-	forwardedTo core.NodeID // the receiver of that message, if it forwards the read
-	queuedAt    core.NodeID // the node that keeps it for a majority or a commit, if any
-	leaseOf     core.NodeID // the leader that has it, or had it last, if that one trusts its lease
+	message     core.MsgID  // the latest MsgReadIndex or MsgReadIndexResp for the read
+	forwardedTo core.NodeID // the receiver of message, if that is a MsgReadIndex
+	queuedAt    core.NodeID // the node where the read waits for a majority or for a commit, if any
+	leaseOf     core.NodeID // the node that last handled the read, if it uses lease-based reads
 
-	mishap mishap // what happened to it in the current event
+	mishap mishap // set if the current event dropped the request, or lost a message about it
 
-	hasMoved     bool // it has reached another node or a log since the story last looked for an obstacle
-	sawCommit    bool
+	hasMoved     bool                // it has reached another node or a log since the last check for obstacles
+	sawCommit    bool                // tellCommittedElsewhere has handled it
 	toldObstacle ledger.ObstacleKind // 0 unless the story has called it stuck
 
 	toldOverdue, toldResult, toldFate bool
-	// toldLoss reports that the story has called it lost or overwritten. A wiped or restored disk can bring it back.
+	// toldLoss is set once the story has called the request lost or overwritten. Wiping or restoring a disk can still
+	// bring it back.
 	toldLoss bool
 }
 
@@ -78,7 +81,7 @@ type acknowledgedWrite struct {
 	text  string
 }
 
-// followNewRequest starts to follow the request that the current event sends, if any.
+// followNewRequest starts to track the request that the current event submits, if any.
 func (n *Narrator) followNewRequest() {
 	var r request
 	switch e := n.event.(type) {
@@ -123,7 +126,7 @@ func writeName(request string) string {
 	return "“" + clip(request) + "”"
 }
 
-// commandName is like writeName, but leaves out the session, and writes "x=2" as a log does.
+// commandName is like writeName, but omits the session ID, and uses the short form "x=2".
 func commandName(request string) string {
 	if r, err := fsm.ParseRequest([]byte(request)); err == nil {
 		request = r.Command
@@ -149,7 +152,8 @@ func oneLine(text string) string {
 	}, text)
 }
 
-// touch returns an open request, or nil. It assumes that the caller has evidence about it.
+// touch returns the tracked request with an id, or nil. It also marks the request as changed, so that its fate and
+// obstacles are checked again.
 func (s *requestState) touch(id core.HandleID) *request {
 	for i := len(s.open) - 1; i >= 0; i-- {
 		if s.open[i].id == id {
@@ -230,7 +234,7 @@ func (n *Narrator) hasCopyInFlight(m *core.Message) bool {
 	return slices.ContainsFunc(n.cluster.InFlight(), isCopy)
 }
 
-// onReadMessageSent follows a read that is forwarded, or confirmed by the leader.
+// onReadMessageSent records that a read is being forwarded to the leader, or that the leader has sent its confirmation.
 func (n *Narrator) onReadMessageSent(m *core.Message) {
 	id, _ := m.ReadOf()
 	if r := n.requests.touch(id); r != nil {
@@ -242,7 +246,8 @@ func (n *Narrator) onReadMessageSent(m *core.Message) {
 	}
 }
 
-// followRead notices that a delivered message is about a read. Its receiver may keep that, or drop it without a word.
+// followRead marks a read for another check when its message is delivered, because the receiver may queue the read or
+// silently drop it.
 func (n *Narrator) followRead(delivered core.MsgID) {
 	delivered.Copy = 0
 	for i := range n.requests.open {
@@ -252,8 +257,8 @@ func (n *Narrator) followRead(delivered core.MsgID) {
 	}
 }
 
-// onLogWritten notices which requests a node has written or overwritten, with a leader's log or snapshot. The texts name that
-// source, if the leader is known and if it is not.
+// onLogWritten updates storedOn and overwrittenOn after a node has written entries or a snapshot. known and unknown are
+// the texts for overwrittenBy, for when the leader that sent the data is known and when it is not.
 func (n *Narrator) onLogWritten(id core.NodeID, known, unknown say.Text) {
 	s, node := &n.requests, n.node(id)
 	for i := range s.open {
@@ -273,8 +278,8 @@ func (n *Narrator) onLogWritten(id core.NodeID, known, unknown say.Text) {
 	}
 }
 
-// authorOfLog returns the leader that a node follows, if the log on its disk ends with an entry of that leader; otherwise 0.
-// After a slow write, the node may follow another leader than the one that sent the entries.
+// authorOfLog returns the leader that a node follows, if the log on its disk ends with an entry of that leader;
+// otherwise 0. By the time a slow write finishes, the node may no longer follow the leader that sent the entries.
 func (n *Narrator) authorOfLog(node *core.Node) core.NodeID {
 	if _, last := node.Disk().LogState(); last.Term == node.State().Term {
 		return node.State().Leader
@@ -290,6 +295,7 @@ func (n *Narrator) onDiskReplaced(id core.NodeID) {
 	}
 }
 
+// onApplied detects the loss of an acknowledged write: a node applies a different entry at its index.
 func (n *Narrator) onApplied(fx core.Applied) {
 	s := &n.requests
 	s.changed = true

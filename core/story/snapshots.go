@@ -67,7 +67,8 @@ func (n *Narrator) tellSnapshotSent(m *core.Message) {
 	n.tellFold(f, item.as(KindPlain))
 }
 
-// tellSnapshotsWithheld tells once for each follower that it needs a snapshot and gets none.
+// tellSnapshotsWithheld tells, once for each follower, that the leader sends it no snapshot although it needs one.
+// etcd/raft does that to followers that haven't been active recently.
 func (n *Narrator) tellSnapshotsWithheld() {
 	id, followers := logged.WithheldSnapshots(n.effects)
 	leader := &n.elections.nodes[id]

@@ -12,7 +12,7 @@ import (
 	"glassraft/core/say"
 )
 
-// campaignOrder is a leader's latest order to campaign (MsgTimeoutNow).
+// campaignOrder is the latest MsgTimeoutNow that a leader has sent.
 type campaignOrder struct {
 	id core.MsgID
 	to core.NodeID
@@ -20,7 +20,7 @@ type campaignOrder struct {
 	whyFailed string
 }
 
-// followOrder notes why the receiver of a message didn't campaign, if the message is an order to do so.
+// followOrder records why the receiver didn't campaign, if the delivered message is a MsgTimeoutNow that it ignored.
 func (n *Narrator) followOrder(delivered core.MsgID) {
 	o := &n.elections.nodes[delivered.From].order
 	if delivered.Seq != o.id.Seq {
@@ -53,10 +53,10 @@ func (w *writer) whyOrderIgnored(id core.NodeID, latest core.Membership) string 
 	return say.Fill("{node} ignored the order to campaign, because {reason}", id, reason)
 }
 
-// whyTransferIgnored says why a node has just ignored a request to hand over to another; "" if it hasn't.
+// whyTransferIgnored says why node id has just ignored a request to transfer leadership; "" if it hasn't.
 func (w *writer) whyTransferIgnored(id, to core.NodeID) say.Text {
 	switch {
-	case logged.Contains(w.effects, logged.TransferReplaced): // Even a request for the leader itself cancels a hand-over.
+	case logged.Contains(w.effects, logged.TransferReplaced): // Any request that cancels a transfer has had an effect.
 		return ""
 	case logged.Contains(w.effects, logged.EarlierTerm, raftpb.MsgTransferLeader):
 		return "it was in a later term"
@@ -74,13 +74,14 @@ func (w *writer) whyTransferIgnored(id, to core.NodeID) say.Text {
 	return ""
 }
 
-// followTransferRequest tells that a delivered message was ignored, if it is a forwarded request to hand over.
+// followTransferRequest adds an item if the delivered message is a forwarded MsgTransferLeader that its receiver
+// ignored.
 func (n *Narrator) followTransferRequest(delivered core.MsgID) {
 	m := n.elections.nodes[delivered.From].forwarded
 	if m == nil || m.ID != delivered {
 		return
 	}
-	successor := core.NodeID(m.Raft.GetFrom()) // The library names it as the sender.
+	successor := core.NodeID(m.Raft.GetFrom()) // In a MsgTransferLeader, From is the transferee.
 	if reason := n.whyTransferIgnored(m.To(), successor); reason != "" {
 		n.tell(Item{Text: say.Fill("{node} ignored the request to hand over", m.To()), Cause: reason})
 	}
@@ -138,7 +139,7 @@ func (n *Narrator) whyTransferAborted(fx core.TransferAborted) say.Text {
 	case successor == nil:
 	case successor.Frozen() && slices.ContainsFunc(n.cluster.InFlight(), waitsForSuccessor):
 		return frozenText(successor)
-	case o.to == fx.To: // The order was sent, so nothing that follows made a difference.
+	case o.to == fx.To: // MsgTimeoutNow was sent, so the cases below are not the cause.
 	case !successor.Up() && past.LastID(successor) != past.LastID(n.node(fx.Node)):
 		return say.Fill("{node} is down", fx.To)
 	case successor.DiskHangs() && len(successor.Unsaved()) > 0:

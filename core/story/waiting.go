@@ -10,9 +10,10 @@ import (
 	"glassraft/core/say"
 )
 
-// This file tells of requests that wait.
+// This file explains why requests are still waiting.
 
-// tellStuckRequests tells once for each waiting request that it can't continue, as soon as the run has shown why.
+// tellStuckRequests tells why waiting requests are stuck, as soon as the run has shown the reason. It doesn't repeat
+// itself.
 func (n *Narrator) tellStuckRequests() {
 	stuck := n.nodesWithStuckRequests()
 	for i := range n.requests.open {
@@ -27,8 +28,8 @@ func (n *Narrator) tellStuckRequests() {
 
 func (r *request) isUnexplained() bool { return r.toldObstacle == 0 && !r.toldResult && !r.toldFate }
 
-// nodesWithStuckRequests returns the nodes whose latest unexplained request is stuck. To try all requests after each event would
-// take too long, and those at one node get stuck together.
+// nodesWithStuckRequests returns the nodes whose latest unexplained request is stuck. Checking every request after each
+// event would be too slow, and the requests at one node get stuck together.
 func (n *Narrator) nodesWithStuckRequests() (stuck nodeset.Set) {
 	var tried nodeset.Set
 	for i := len(n.requests.open) - 1; i >= 0; i-- {
@@ -44,6 +45,8 @@ func (n *Narrator) nodesWithStuckRequests() (stuck nodeset.Set) {
 	return stuck
 }
 
+// tellIfStuck tells a request's first obstacle. A read gets a second item if it is later left queued at a deposed
+// leader.
 func (n *Narrator) tellIfStuck(r *request, a ledger.Attempt) {
 	isRead := r.kind == core.KindRead
 	if isRead && n.tellDroppedRead(r, a) || !isRead && r.toldObstacle != 0 {
@@ -63,7 +66,8 @@ func (n *Narrator) tellIfStuck(r *request, a ledger.Attempt) {
 	}
 }
 
-// tellDroppedRead tells that no node and no message has a waiting read any more, and reports whether that is so.
+// tellDroppedRead reports whether a waiting read is lost, because it is neither queued at a node nor in flight. If so,
+// it adds an item.
 func (n *Narrator) tellDroppedRead(r *request, a ledger.Attempt) bool {
 	if holder := a.Holder(n.cluster); holder != nil {
 		r.queuedAt = holder.ID()
@@ -86,7 +90,8 @@ func (n *Narrator) tellDroppedRead(r *request, a ledger.Attempt) bool {
 	return true
 }
 
-// whyStuck describes an obstacle. It returns "" if there is none, or if it is a link that hasn't lost a message yet.
+// whyStuck describes an obstacle. It returns "" if there is none, or if the obstacle is a link that hasn't lost a
+// message yet.
 func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 	const but say.Text = "{clause}, but {reason}"
 	at, entry := n.node(obstacle.At), a.Entry()
@@ -106,7 +111,8 @@ func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 			stored = n.disksWith(entry)
 			r.Able |= a.Counted(at)
 		}
-		unacknowledged := stored & (r.Unreached | r.Unheard) & r.Lacking() &^ r.Able // Only their replies are missing.
+		// These voters have stored the entry, so only their replies are missing.
+		unacknowledged := stored & (r.Unreached | r.Unheard) & r.Lacking() &^ r.Able
 		r.Unreached &^= unacknowledged
 		r.Unheard |= unacknowledged
 		if !n.losses.confirmsBlockedLinks(at.ID(), r) || n.isBeingStored(entry, r.Unheard) {
@@ -123,7 +129,7 @@ func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 	return ""
 }
 
-// isBeingStored reports whether an entry is on its way to the disk of one of some nodes.
+// isBeingStored reports whether an entry is on its way to the disk of any of the given nodes.
 func (n *Narrator) isBeingStored(entry ledger.Entry, nodes nodeset.Set) bool {
 	for id := range nodes.All() {
 		node := n.node(id)
@@ -145,7 +151,7 @@ func frozenText(node *core.Node) string {
 // overdueAfter is how long a request may wait before the story mentions it. By default, several elections fit into it.
 const overdueAfter = 1000 * core.Millisecond
 
-// tellOverdueRequests tells once for each request that it has waited long, unless the story has told why.
+// tellOverdueRequests adds an item, once, for each request that has waited for overdueAfter without an explanation.
 func (n *Narrator) tellOverdueRequests() {
 	s, now := &n.requests, n.cluster.Now()
 	if now < s.nextOverdue {
@@ -200,8 +206,8 @@ func (n *Narrator) fullWindows(entry ledger.Entry) (full nodeset.Set) {
 	return full
 }
 
-// describeOvertakenRead says that an answer is not the one to an earlier read with the same name; "" if no such read waits
-// at the node.
+// describeOvertakenRead warns that an earlier read of the same key still waits at the same node, because the story
+// gives both reads the same name. It returns "" if there is no such read.
 func (n *Narrator) describeOvertakenRead(answered *request) string {
 	isOvertaken := func(r request) bool {
 		isEarlier := r.id.Node == answered.id.Node && r.id.Seq < answered.id.Seq

@@ -2,7 +2,7 @@ package story
 
 import "glassraft/core"
 
-// writer adds items to a story. It knows the current event, but none of the subjects.
+// writer adds items to a story. It knows the current event, but has no state about elections, requests and so on.
 type writer struct {
 	story Story
 	folds []fold
@@ -12,7 +12,8 @@ type writer struct {
 	event   core.Event
 	effects core.Effects
 
-	// recheck reports that a fault, a repair, an election or a membership change may have changed what is stuck.
+	// recheck is set when a fault, a repair, an election or a membership change may have changed what is stuck.
+	// tellWhatIsStuck clears it.
 	recheck bool
 }
 
@@ -24,7 +25,6 @@ func (w *writer) node(id core.NodeID) *core.Node {
 	return nil
 }
 
-// hadEffect reports whether the current event has an effect of a kind.
 func (w *writer) hadEffect(kind core.EffectKind) bool { return w.effects.First(kind) != nil }
 
 // tell adds an item for the current event.
