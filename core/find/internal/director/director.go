@@ -13,21 +13,24 @@ import (
 type Settings struct {
 	Seed     uint64
 	Requests []string // the requests to propose; if it is empty, the director writes keys of fsm.KV
-	Reads    bool     // it may read through ReadIndex
+	Reads    bool     // the director may read through ReadIndex
 
-	SnapshotAfter   core.Index // the least number of entries between two snapshots; 0 means no snapshots
-	VariesSnapshots bool       // it draws SnapshotAfter itself
-	HealsLinks      bool       // the cluster may start with cut links, which it then repairs
+	SnapshotAfter   core.Index // the minimum number of entries between two snapshots; 0 means no snapshots
+	VariesSnapshots bool       // the director ignores SnapshotAfter, and picks a value at random
+	HealsLinks      bool       // the cluster may start with cut links, which the director then repairs
 
-	Steady       bool // it never changes the membership
-	AddsNodes    bool
-	SingleVoter  bool // its changes may leave a single voter
-	EmptyChanges bool // it may leave a joint configuration with an explicit transition, which the library can't handle
+	Steady      bool // never change the membership
+	AddsNodes   bool
+	SingleVoter bool // membership changes may leave a single voter
+	// EmptyChanges lets the director propose to leave a joint configuration with an explicit transition, which makes
+	// etcd/raft panic.
+	EmptyChanges bool
 
 	Holding Holding
 }
 
-// Director chooses the events of one run. It counts time in turns. Each turn offers one event, which the cluster may refuse.
+// Director chooses the events of one run. The cluster may refuse an event, for example if its node has crashed since
+// the event was planned.
 type Director struct {
 	settings    Settings
 	cluster     *core.Cluster
@@ -41,11 +44,11 @@ type Director struct {
 	scheduled      scheduledAction
 	hold           hold
 	contestedUntil int // two candidates compete until about this turn
-	calmUntil      int // no action is scheduled before this turn, so that the last one can play out
+	calmUntil      int // before this turn, moments trigger no action and no new partition begins
 	nodes          [core.NodesMax + 1]directedNode
 
-	keptVoter core.NodeID // a voter that no change removes, so that there always is one; 0 until the first change
-	writes    int         // the number of requests so far
+	keptVoter core.NodeID // membership changes spare this voter; 0 until the first change
+	writes    int         // the number of writes that the director has generated
 }
 
 // profile holds the rates of one run. A rate of n means one time in n, and 0 means never.
@@ -57,20 +60,20 @@ type profile struct {
 	duplicate int // a copy of a message arrives late
 	moments   [momentCount]int
 
-	work          []action           // what a leader is given to do; frequent kinds occur several times
-	snapshotAfter core.Index         // the least number of entries between two snapshots; 0: no snapshots
+	work          []action           // the kinds of work for a leader; repeating a kind makes it more likely
+	snapshotAfter core.Index         // the minimum number of entries between two snapshots; 0: no snapshots
 	votersMin     int                // changes leave at least this many voters
-	heldType      raftpb.MessageType // with HoldsMessages
+	heldType      raftpb.MessageType // the type of message to hold, with HoldsMessages
 }
 
-// A stage is a part of a node that can stall while the others continue.
+// A stage is a part of a node that can stall while the other parts continue.
 type stage uint8
 
 const (
 	stageReady stage = iota
 	stageWrite
 	stageApply
-	stageResponses // the responses of the node's threads, with core.Options.QueueResponses
+	stageResponses // delivering the threads' responses to their node, with core.Options.QueueResponses
 	stageCount
 )
 
@@ -79,7 +82,7 @@ type directedNode struct {
 	stalledUntil [stageCount]int
 }
 
-// New returns the director of a run whose first events are done.
+// New returns a director for c. The events that set up the cluster must have been applied already.
 func New(s Settings, c *core.Cluster) *Director {
 	d := &Director{settings: s, cluster: c, observed: c.Events()}
 	d.profile = profile{
@@ -145,15 +148,14 @@ func (d *Director) node(id core.NodeID) *core.Node {
 
 func isRunning(n *core.Node) bool { return n != nil && n.Up() && !n.Frozen() }
 
-// addToPlan adds events to the plan.
 func (d *Director) addToPlan(events ...core.Event) { d.plan = append(d.plan, events...) }
 
-// Next returns the next event, or false if the director finds nothing to do.
+// Next returns the next event, or false if the director finds nothing to do. r describes the cluster's latest event.
 func (d *Director) Next(r inspect.Step) (core.Event, bool) {
 	switch events := d.cluster.Events(); {
 	case events == d.observed+1:
 		d.observe(r)
-	case events > d.observed: // the run was steered by something else, such as a route to a known fault
+	case events > d.observed: // the director has missed events, such as those of a knownfault.Route
 		d.plan, d.hold = nil, hold{}
 		d.network.reset(d.cluster)
 	}
@@ -186,8 +188,8 @@ func (d *Director) Next(r inspect.Step) (core.Event, bool) {
 	return nil, false
 }
 
-// idleTurns is how many turns pass when no node has anything to do, so that a cluster that a fault has
-// stopped wastes few events.
+// idleTurns is the number of extra turns that pass when no node has anything to do. Faults then end sooner, so that few
+// events are wasted on a cluster that can make no progress.
 const idleTurns = 3
 
 // pendingWork returns the next thing that a node or the network has to do, or nil if all are idle or stalled.
@@ -234,7 +236,7 @@ func (d *Director) isStalled(id core.NodeID, s stage) bool {
 	return d.turn < d.nodes[id].stalledUntil[s] || d.hold.stalls(id, s)
 }
 
-// repair ends the faults whose time is over, including those that World.Begin has left.
+// repair ends the faults that have expired, including any that the setup (find.World.Begin) left behind.
 func (d *Director) repair() {
 	d.repairNetwork()
 	if d.hold.node != nil && d.turn >= d.hold.endsAt {

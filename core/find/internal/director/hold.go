@@ -9,27 +9,28 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// Some bugs show only if one message, or the response to one write, waits while several other things happen. Faults that each end
-// after a random time hardly ever bring that about. So some runs consist of holds, during which few other faults occur.
+// Some bugs appear only if one message, or the response to one disk write, is delayed while several other things
+// happen. That is very unlikely if each fault ends after a random time. So some runs consist of a series of holds,
+// during which few other faults occur.
 
-// Holding says what the holds of a run keep back.
+// Holding says what the holds of a run delay.
 type Holding uint8
 
-// These are the kinds of runs. HoldsThreads needs asynchronous storage writes.
+// HoldsThreads requires AsyncStorageWrites.
 const (
 	HoldsNothing  Holding = iota
 	HoldsMessages         // single messages, all of one type
 	HoldsThreads          // the writes or the applies of one node, or the responses to them
 )
 
-// hold is something that a node waits for. The zero value means that nothing is held.
+// hold is a delayed message to a node, or a stalled stage of a node. The zero value means that nothing is held.
 type hold struct {
 	node       *core.Node
 	message    *core.Message // nil if a stage of the node is held
-	blocksLink bool          // later messages of the same sender don't overtake the message
+	blocksLink bool          // other messages on the same link must not overtake the held message
 	stage      stage
-	stepsLeft  int // how many things must still happen before it may end
-	endsAt     int // the turn in which it ends in any case
+	stepsLeft  int // actions (for a message) or elections (for a stage) to go before the hold may end
+	endsAt     int // the turn in which the hold ends at the latest
 }
 
 // holdTurnsMax is long enough for four elections.
@@ -51,7 +52,8 @@ var heldTypes = []struct {
 	{raftpb.MsgTimeoutNow, transfer},
 }
 
-// adaptProfileToHolds adapts the style of a run to its holds.
+// adaptProfileToHolds picks the type of message to hold, if any. It also makes half of the run's work the kind that
+// leads to holds: work that sends such messages, or elections for HoldsThreads.
 func (d *Director) adaptProfileToHolds() {
 	cause := campaignElsewhere
 	switch d.settings.Holding {
@@ -64,7 +66,7 @@ func (d *Director) adaptProfileToHolds() {
 	d.profile.work = append(d.profile.work, slices.Repeat([]action{cause}, len(d.profile.work))...)
 }
 
-// holdMessage may begin a hold with a message that is due, and reports whether it did.
+// holdMessage may start to hold a message that is about to be delivered, and reports whether it did.
 func (d *Director) holdMessage(m *core.Message) bool {
 	mayHold := d.settings.Holding == HoldsMessages && d.hold.node == nil
 	if !mayHold || m.Raft.GetType() != d.profile.heldType || d.oneIn(3) {
@@ -81,7 +83,8 @@ func (d *Director) holdMessage(m *core.Message) bool {
 	return true
 }
 
-// holdThread begins a hold with a follower of a new leader. It prefers one that the next election doesn't need.
+// holdThread starts to hold a stage of one of a new leader's followers. It prefers a learner, because the next election
+// doesn't need its vote.
 func (d *Director) holdThread(leader *core.Node) {
 	n := d.anyNode(func(n *core.Node) bool { return slices.Contains(leader.Membership().Learners, n.ID()) })
 	if n == nil {
@@ -93,17 +96,18 @@ func (d *Director) holdThread(leader *core.Node) {
 	}
 }
 
-// blocks reports whether a message would overtake the one that is held, although it must not.
+// blocks reports whether m must be delayed so that it does not overtake the held message.
 func (h hold) blocks(m *core.Message) bool {
 	return h.blocksLink && m.From() == h.message.From() && m.To() == h.message.To()
 }
 
-// stalls reports whether this is the hold of a node's stage.
+// stalls reports whether h holds stage s of the given node.
 func (h hold) stalls(id core.NodeID, s stage) bool {
 	return h.node != nil && h.message == nil && h.node.ID() == id && h.stage == s
 }
 
-// advanceHold lets a moment of a node begin, continue or end a hold.
+// advanceHold is called for each moment m of a node n. With HoldsThreads, a won election starts a hold if there is
+// none, and counts as one step. Once a hold has no steps left, any moment of the held node may end it.
 func (d *Director) advanceHold(m moment, n *core.Node) {
 	h := &d.hold
 	if m == won && d.settings.Holding == HoldsThreads {
@@ -112,7 +116,8 @@ func (d *Director) advanceHold(m moment, n *core.Node) {
 		}
 		h.stepsLeft--
 		if h.node != nil && !d.oneIn(6) {
-			d.partition(nodeset.Of(n.ID(), h.node.ID())) // so that each leader can overwrite what the last one sent
+			// Isolate the new leader with the held node, so that the next leader can overwrite the entries sent there.
+			d.partition(nodeset.Of(n.ID(), h.node.ID()))
 		}
 	}
 	if h.node == n && h.stepsLeft <= 0 && d.oneIn(2) {
@@ -120,7 +125,7 @@ func (d *Director) advanceHold(m moment, n *core.Node) {
 	}
 }
 
-// workDuringHold makes the next thing happen for which a hold waits. The cluster is idle.
+// workDuringHold gives an idle cluster work while something is held. It may instead end a hold that has no steps left.
 func (d *Director) workDuringHold(leader *core.Node) {
 	h := &d.hold
 	switch {
@@ -136,7 +141,8 @@ func (d *Director) workDuringHold(leader *core.Node) {
 	}
 }
 
-// endHold hands the node what it has waited for. Its writes often stall then, so that it must go on with what it has in memory.
+// endHold delivers the held message, or releases the held stage. If responses were held, it usually stalls the node's
+// disk writes, so that the node must continue with what it has in memory.
 func (d *Director) endHold() {
 	h := d.hold
 	d.hold = hold{}
@@ -149,12 +155,14 @@ func (d *Director) endHold() {
 	}
 }
 
-// passElectionTimeout lets an election timeout pass on a leader's clock, after which it gives up a hand-over and checks its quorum.
+// passElectionTimeout advances a leader's clock by an election timeout. The leader then aborts any leadership transfer,
+// and checks its quorum.
 func passElectionTimeout(d *Director, leader *core.Node) {
 	d.addToPlan(core.Tick{Node: leader.ID(), Count: leader.Options().ElectionTick})
 }
 
-// electAgain makes the sender or the receiver of the held message campaign, which may bring back the role that it had.
+// electAgain makes the sender or the receiver of the held message campaign, so that it may regain the role that it had
+// when the message was sent.
 func electAgain(d *Director, _ *core.Node) {
 	m := d.hold.message
 	if n := d.node(oneOf(d, m.From(), m.To())); isRunning(n) {

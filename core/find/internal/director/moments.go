@@ -9,8 +9,8 @@ import (
 	"glassraft/core/internal/inspect"
 )
 
-// A moment is a step of a node after which a fault can do the most harm: the node has decided something
-// that the others, or its own disk, do not know yet.
+// A moment is a step of a node after which a fault can do the most harm, because the node has decided something that
+// the other nodes don't know yet, or that isn't on its disk yet.
 type moment uint8
 
 const (
@@ -31,12 +31,13 @@ const (
 	momentCount
 )
 
-// An action is a fault or a piece of work that is aimed at one node. It adds events to the plan, or changes what the
-// director holds back.
+// An action injects a fault or gives the cluster work, usually at the given node. It adds events to the plan, or
+// changes which messages and stages the director delays.
 type action func(*Director, *core.Node)
 
-// moments lists the actions that suit each moment. One in rarity such moments gets one, in the runs that
-// aim at it most: moments that occur all the time must not stop the cluster from making progress.
+// moments lists the actions that each moment may trigger. Repeating an action makes it more likely. On average, at most
+// one in rarity occurrences triggers an action, and a run's profile may lower that rate. Frequent moments have a high
+// rarity, so that the cluster still makes progress.
 var moments = [momentCount]struct {
 	rarity  int
 	actions []action
@@ -62,14 +63,14 @@ var moments = [momentCount]struct {
 	restarted:        {2, []action{campaign, campaignInMinority, deliverLate}},
 }
 
-// scheduledAction is an action that waits for its turn.
+// scheduledAction is an action that will run in a given turn.
 type scheduledAction struct {
 	action action // nil if none waits
 	node   *core.Node
 	turn   int
 }
 
-// observe looks at what the latest event did.
+// observe records the messages that the latest event sent, and detects its moments.
 func (d *Director) observe(r inspect.Step) {
 	if m := r.Delivered; m != nil && isRunning(d.node(m.To())) {
 		switch entries := m.Raft.GetEntries(); {
@@ -139,7 +140,8 @@ func (d *Director) observeState(fx core.StateChanged) {
 	}
 }
 
-// onMoment may schedule an action at a node. It comes at once, or when the news has reached some other nodes.
+// onMoment may schedule one of a moment's actions for the node. The action runs at once, or a few turns later, when the
+// node's messages may have reached some of its peers.
 func (d *Director) onMoment(m moment, id core.NodeID) {
 	d.advanceHold(m, d.node(id))
 	isCalm := d.turn < d.calmUntil || d.hold.node != nil

@@ -11,20 +11,21 @@ import (
 	"glassraft/core/internal/session"
 )
 
-// network is the director's view of the messages in flight. A partition cuts no link: its messages stay in
-// flight, which costs no event, and any of them may still arrive many terms later.
+// network is the director's view of the messages in flight. The director simulates a partition without cutting links:
+// it just doesn't deliver the messages that cross it. This needs no events, and any of those messages may still arrive
+// many terms later.
 type network struct {
 	due   []*core.Message // messages that arrive next, oldest first
 	late  []*core.Message // messages that arrive only if the director picks them
-	local []*core.Message // responses of threads, which must all arrive, in order
+	local []*core.Message // responses from a node's own threads, which must all arrive, in order
 
 	isolated           nodeset.Set // one side of the partition; empty if there is none
-	oneWay             bool        // the nodes that are apart still receive the others' messages
-	compactsBeforeHeal bool        // the leader is sure to compact its log before the partition ends
+	oneWay             bool        // the isolated nodes still receive the others' messages
+	compactsBeforeHeal bool        // always ask the leader to compact its log when the partition ends
 	healAt             int         // the turn in which the partition ends
 }
 
-// lateMax limits the late messages, because every delivery searches all messages in flight.
+// lateMax limits the number of late messages, because every delivery searches all messages in flight.
 const lateMax = 120
 
 // reset forgets all messages, and records those that are in flight.
@@ -47,12 +48,13 @@ func (w *network) add(m *core.Message) {
 	}
 }
 
-// separates reports whether the partition keeps one node's messages from another.
+// separates reports whether the partition blocks messages from one node to another.
 func (w *network) separates(from, to core.NodeID) bool {
 	return w.isolated.Has(from) != w.isolated.Has(to) && !(w.oneWay && w.isolated.Has(to))
 }
 
-// nextDelivery returns the next event for a message that is due, or nil.
+// nextDelivery returns an event that delivers, duplicates, drops or reports on the next message, or nil if none is due.
+// It skips the messages that it decides to hold or delay.
 func (d *Director) nextDelivery() core.Event {
 	w := &d.network
 	for i, m := range w.local {
@@ -86,11 +88,12 @@ func (d *Director) nextDelivery() core.Event {
 	return nil
 }
 
-// delay makes a message late. It returns the event that this needs, if any.
+// delay moves a message to the late list, or drops it. It returns the Drop or ReportSnapshot event that this requires,
+// or nil.
 func (d *Director) delay(m *core.Message) core.Event {
 	w := &d.network
 	if m.Raft.GetType() == raftpb.MsgSnap {
-		// The sender waits until it hears what became of its snapshot.
+		// The sender stops replicating to this follower until it learns the snapshot's outcome, so don't just delay it.
 		o := d.node(m.From()).Options()
 		reports := o.ReportSnapshots && o.Breaks == 0
 		if !reports || d.node(m.To()) == nil || d.oneIn(3) {
@@ -112,8 +115,8 @@ func (d *Director) takeLate(i int) *core.Message {
 	return m
 }
 
-// deliverLate delivers some late messages to a node. A leader or a candidate gets the responses to what it sent
-// earlier, and a follower gets requests.
+// deliverLate delivers some late messages to a node. It prefers responses for a leader or a candidate, and requests for
+// a follower.
 func deliverLate(d *Director, n *core.Node) {
 	const deliveredMax = 6
 	left, wantsResponses := 1+d.intN(deliveredMax), n.State().Role != core.Follower
@@ -143,7 +146,8 @@ func isResponse(m *core.Message) bool {
 	return false
 }
 
-// partition separates some nodes from the others for a while, in place of any earlier partition.
+// partition isolates some nodes from the others for a while, and replaces any earlier partition. It does nothing before
+// calmUntil.
 func (d *Director) partition(isolated nodeset.Set) {
 	if d.turn >= d.calmUntil {
 		w := &d.network
@@ -152,7 +156,7 @@ func (d *Director) partition(isolated nodeset.Set) {
 	}
 }
 
-// repairNetwork ends a partition whose time is over.
+// repairNetwork ends a partition that has expired. With HealsLinks, it sometimes also repairs cut links.
 func (d *Director) repairNetwork() {
 	if d.settings.HealsLinks && d.oneIn(faultTurnsMax/2) && inspect.HasCutLink(d.cluster) {
 		d.addToPlan(core.Heal{})

@@ -12,10 +12,10 @@ import (
 	"glassraft/core/internal/session"
 )
 
-// This file has what the director gives a cluster to do: elections, requests, snapshots and membership
-// changes.
+// This file has the actions that give a cluster work: elections, requests, snapshots and membership changes.
 
-// pickWork returns the kinds of work in a run. Each run leaves some out and stresses others.
+// pickWork returns a random mix of work for a run, with each action repeated according to its weight. Each run omits
+// some kinds and stresses others.
 func (d *Director) pickWork() []action {
 	var list []action
 	add := func(work action, weights ...int) {
@@ -41,7 +41,8 @@ func (d *Director) pickWork() []action {
 	return list
 }
 
-// giveWork plans something new. An election starts only in an idle cluster, so that most of them succeed.
+// giveWork gives the leader, or sometimes a stale leader, something to do. If there is no leader, it starts an
+// election, but only in an idle cluster, so that most elections succeed.
 func (d *Director) giveWork(idle bool) {
 	leader := d.leader()
 	if d.hold.node != nil {
@@ -61,7 +62,8 @@ func (d *Director) giveWork(idle bool) {
 	}
 }
 
-// leader returns the leader outside the partition, or nil if there is none that the nodes there would follow.
+// leader returns the newest leader among the running nodes that are not isolated. It returns nil if there is none, or
+// if a voter among them is in a later term. It ignores a leader that is not a voter half of the time.
 func (d *Director) leader() *core.Node {
 	var leader *core.Node
 	var term core.Term
@@ -105,7 +107,8 @@ func campaignElsewhere(d *Director, except *core.Node) {
 	campaign(d, n)
 }
 
-// campaign makes a node start an election. With CheckQuorum, the others ignore it while they trust a leader.
+// campaign makes a node start an election. With CheckQuorum, followers ignore vote requests while they have a leader,
+// so it usually makes them forget their leader first.
 func campaign(d *Director, n *core.Node) {
 	if !d.oneIn(8) {
 		for _, other := range d.cluster.Nodes() {
@@ -130,15 +133,15 @@ func timeOut(d *Director, n *core.Node) {
 	}
 }
 
-// key returns the key of the latest write. It changes every few writes, because many unanswered writes of
-// one key make linearizability expensive to check.
+// key returns the key for reads and writes. It changes every few writes, because many unanswered writes of one key make
+// linearizability expensive to check.
 func (d *Director) key() string {
 	const writesPerKey, keys = 6, "xyzwvutsrqponmlkjihgfed" // simulated clients begin with a, b and c
 	i := d.writes / writesPerKey % len(keys)
 	return keys[i : i+1]
 }
 
-// receiverFor returns the node that gets a request for a leader: mostly the leader itself.
+// receiverFor picks the node to send a request to: usually the leader, and sometimes any running node.
 func (d *Director) receiverFor(leader *core.Node) core.NodeID {
 	if d.oneIn(6) {
 		return cmp.Or(d.anyNode(isRunning), leader).ID()
@@ -155,8 +158,8 @@ func write(d *Director, n *core.Node) {
 			continue
 		}
 		d.writes++
-		// The network can duplicate a forwarded request. Without a session it would take effect twice, which is
-		// not linearizable, and no fault of the library.
+		// The network can duplicate a forwarded request. Without a session, it would take effect twice, which would
+		// violate linearizability although etcd/raft did nothing wrong.
 		const sessions = 1000
 		s := session.ID{Client: "w" + strconv.Itoa(d.writes%sessions), Sequence: uint64(d.writes/sessions + 1)}
 		command := oneOf(d, "set ", "set ", "append ") + d.key() + " " + strconv.Itoa(d.writes)
@@ -170,7 +173,7 @@ func read(d *Director, n *core.Node) {
 	}
 }
 
-// stepClient makes a simulated client send a request, or lose patience and send it again.
+// stepClient makes a simulated client send a request, or time out and retry.
 func stepClient(d *Director, _ *core.Node) {
 	clients := d.cluster.Clients()
 	if len(clients) == 0 {
@@ -200,7 +203,7 @@ func reportUnreachable(d *Director, n *core.Node) {
 	}
 }
 
-// compact makes a node take a snapshot, and mostly discard the entries that it covers.
+// compact makes a node take a snapshot if one is due, and usually discard the entries that it covers.
 func compact(d *Director, n *core.Node) {
 	if after := d.profile.snapshotAfter; after == 0 || !isRunning(n) || n.Applied() < n.Disk().SnapshotIndex()+after {
 		return
@@ -213,19 +216,20 @@ func compact(d *Director, n *core.Node) {
 
 func compactAny(d *Director, leader *core.Node) { compact(d, oneOf(d, leader, d.anyNode(isRunning))) }
 
-// sendSnapshot makes a leader send a snapshot that the receiver may not need. Only a leader may, so the event
-// must be the next one.
+// sendSnapshot makes a leader send a snapshot that the receiver may not need. It does nothing unless the plan is empty,
+// because the node must still be the leader when the event is applied.
 func sendSnapshot(d *Director, n *core.Node) {
 	if to := d.peer(n); to != nil && len(d.plan) == 0 && n.IsLeader() && n.Disk().SnapshotIndex() > 0 {
 		d.addToPlan(core.SendSnapshot{Node: n.ID(), To: to.ID()})
 	}
 }
 
-// changeMembers proposes a membership change to a leader, even if another is pending: the leader must refuse
-// that. The event must be the next one, because a node that no longer leads would forward it to another
-// configuration.
+// changeMembers proposes a membership change to a leader, or adds a node. It proposes even while another change is
+// pending, to test that the leader refuses. It does nothing unless the plan is empty: if the node lost its leadership
+// first, it would forward the change to a leader that may have a different configuration.
 func changeMembers(d *Director, n *core.Node) {
-	unchecked := n.Options().DisableConfChangeValidation // then the caller must not propose what the leader should refuse
+	// Without validation, the application itself must avoid changes that the leader would otherwise refuse.
+	unchecked := n.Options().DisableConfChangeValidation
 	mustWait := len(d.plan) > 0 || unchecked && n.Applied() < inspect.LastIndex(n)
 	if d.settings.Steady || !n.IsLeader() || mustWait {
 		return
