@@ -6,10 +6,10 @@ import (
 	"glassraft/core/recovery"
 )
 
-// Fault is the heading of a section of docs/library-faults.md, or "" for no fault.
+// Fault identifies a known bug by the heading of its section in docs/library-faults.md. The empty string means none.
 type Fault string
 
-// Saved searches count runs under keys that are made from these headings.
+// Don't reword these headings: saved searches store their counts under keys that are derived from them.
 const (
 	TornChanges    Fault = "A torn write between two membership changes"
 	VoteForLostLog Fault = "A vote for a log that is not on disk"
@@ -21,7 +21,7 @@ const (
 	NoVoterLeft    Fault = "Changes that the library doesn't check"
 )
 
-// catalogue has a row for each fault, with the route that leads to it, or nil.
+// catalogue lists the bugs that Tracker recognises, each with the route that leads to it, or nil.
 var catalogue = []struct {
 	fault Fault
 	route func(*Route) []phase
@@ -36,7 +36,7 @@ var catalogue = []struct {
 	{NoVoterLeft, (*Route).toNoVoterLeft},
 }
 
-// All returns the known faults, in the order in which a search reports them.
+// All returns the known bugs, including the liveness bugs, in the order in which a search reports them.
 func All() []Fault {
 	faults := make([]Fault, len(catalogue))
 	for i, row := range catalogue {
@@ -52,8 +52,8 @@ var anchorReplacer = strings.NewReplacer(" ", "-", "'", "")
 
 func (f Fault) anchor() string { return anchorReplacer.Replace(strings.ToLower(string(f))) }
 
-// Link returns the path of the fault's section in the module.
+// Link returns the path and anchor of the bug's section, relative to the module's root.
 func (f Fault) Link() string { return "docs/library-faults.md#" + f.anchor() }
 
-// CoverageKey returns the key under which a search counts the runs that the fault has ended.
+// CoverageKey returns the key under which a search counts the runs that ended because of this bug.
 func (f Fault) CoverageKey() string { return "known-fault " + f.anchor() }

@@ -10,21 +10,22 @@ import (
 	"glassraft/core/internal/inspect"
 )
 
-// Two known faults let a node win an election that it should have lost: TornChanges and VoteForLostLog.
+// Two known bugs let a node win an election that it should have lost: TornChanges and VoteForLostLog.
 
-// wrongLeader is a node that owes its victory to a known fault.
+// wrongLeader is a node that has won an election because of a known bug.
 type wrongLeader struct {
 	fault Fault
 	node  core.NodeID
 	term  core.Term
-	wonAt int // the event of its victory
-	// replacedAt is the event in which the cluster got over this leader, or 0: the leader of a later term has
-	// committed an entry of its own, and no node still leads this term or an earlier one.
+	wonAt int // the number of the event in which it won
+	// replacedAt is 0 until the leader of a later term has committed an entry of its own, and no node still leads this
+	// term or an earlier one. It is then the number of that event.
 	replacedAt int
 }
 
-// tornChanges are two membership changes in a row. A node knew the first to be committed, until a torn write kept
-// the second and lost the commit index. If that node leads, its followers get both without that commit, too.
+// tornChanges identifies two consecutive membership changes. A node knew that the first (forgotten) was committed,
+// until a torn write saved the second (kept) and lost the commit index. If that node becomes the leader, its followers
+// also get both changes without learning that the first is committed.
 type tornChanges struct{ forgotten, kept core.LogID }
 
 // campaign is a node's attempt to win a term.
@@ -35,8 +36,8 @@ type campaign struct {
 	forgotten bool // the node crashed before the term was on disk
 }
 
-// onVoteRequest records a campaign that asks for votes before its term is on disk, as the library does with
-// asynchronous writes.
+// onVoteRequest records a campaign that asks for votes before its term is on disk, as etcd/raft does with
+// AsyncStorageWrites.
 func (t *Tracker) onVoteRequest(n *core.Node, m *raftpb.Message) {
 	last := core.LogID{Term: core.Term(m.GetLogTerm()), Index: core.Index(m.GetIndex())}
 	c := campaign{term: core.Term(m.GetTerm()), last: last}
@@ -47,7 +48,7 @@ func (t *Tracker) onVoteRequest(n *core.Node, m *raftpb.Message) {
 	}
 }
 
-// onNodeDown marks the campaigns of which a crash has left no trace on the disk, and forgets the others.
+// onNodeDown marks a node's campaigns as forgotten if their term never reached its disk, and discards the others.
 func (t *Tracker) onNodeDown(n *core.Node) {
 	node := &t.nodes[n.ID()]
 	var forgotten []campaign
@@ -73,7 +74,7 @@ func (t *Tracker) onTornWrite(n *core.Node) {
 	}
 }
 
-// onWin checks whether a node owes its victory to a known fault.
+// onWin records a new leader as a wrong leader if it has won because of a known bug.
 func (t *Tracker) onWin(n *core.Node, s core.State, event int) {
 	node := &t.nodes[n.ID()]
 	if !n.Up() || !isSound(n) {
@@ -105,7 +106,7 @@ func (t *Tracker) onWin(n *core.Node, s core.State, event int) {
 	}
 }
 
-// noteReplacedLeaders records which wrong leaders the cluster has got over.
+// noteReplacedLeaders sets replacedAt for the wrong leaders that have just been replaced.
 func (t *Tracker) noteReplacedLeaders(c *core.Cluster) {
 	for i, wrong := range t.wrongLeaders {
 		isRival := func(n *core.Node) bool { return n.IsLeader() && n.State().Term <= wrong.term }
@@ -123,8 +124,8 @@ func hasCommittedAsLeader(n *core.Node) bool {
 	return n.IsLeader() && inspect.TermAt(n, n.State().Commit) == n.State().Term
 }
 
-// explainByLeader returns the fault of the wrong leader that can have caused a violation, or "". Once it is
-// replaced, all that is left of it are late messages with entries, which a node in a later term refuses.
+// explainByLeader returns the bug behind a wrong leader that may have caused a violation, or "". After such a leader is
+// replaced, it can do harm only through delayed appends, and only to nodes that have not reached a later term.
 func (t *Tracker) explainByLeader(v check.Violation) Fault {
 	for _, wrong := range t.wrongLeaders {
 		lagsBehind := func(id core.NodeID) bool { return t.nodes[id].term <= wrong.term }
@@ -137,8 +138,8 @@ func (t *Tracker) explainByLeader(v check.Violation) Fault {
 	return ""
 }
 
-// explainLeaderPanic returns the fault through which a node has won its current term, or "". Such a leader can get
-// answers about entries that it doesn't have.
+// explainLeaderPanic returns the bug through which a node has won its current term, or "". Such a leader may panic
+// because it receives responses about entries that it doesn't have.
 func (t *Tracker) explainLeaderPanic(id core.NodeID) Fault {
 	for _, wrong := range t.wrongLeaders {
 		if wrong.node == id && wrong.term == t.nodes[id].term && wrong.replacedAt == 0 {

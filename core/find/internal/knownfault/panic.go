@@ -9,7 +9,7 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// explainPanic returns the known fault that has caused a panic, or "".
+// explainPanic returns the known bug that has caused a panic, or "".
 func (t *Tracker) explainPanic(n *core.Node, fx core.NodePanicked) Fault {
 	if fx.Machine != nil || !isSound(n) {
 		return ""
@@ -42,7 +42,7 @@ func changeAt(n *core.Node, index core.Index) (core.ConfChange, bool) {
 // the voters are not known.
 func leavesNoVoter(voters []core.NodeID, change core.ConfChange) bool {
 	left := nodeset.Of(voters...)
-	operations, _ := membership.Parse(change.Changes) // ConfChangeOf has written them
+	operations, _ := membership.Parse(change.Changes) // ConfChangeOf produced this text, so it is valid
 	for _, operation := range operations {
 		switch operation.Kind {
 		case membership.AddVoter:

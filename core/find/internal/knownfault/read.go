@@ -13,19 +13,20 @@ import (
 	"glassraft/fsm"
 )
 
-// Three known faults let a leader confirm a read at an outdated index. RemovedLeader and EarlyRead come
-// from the library's shortcut for a single voter, and LeaseRead from a lease that has no timer.
+// Three known bugs let a leader confirm a read at an outdated index. RemovedLeader and EarlyRead arise because
+// etcd/raft skips its checks if there is only one voter. LeaseRead arises because a lease has no expiry time: it lasts
+// until the leader steps down.
 
-// staleRead is a read that a leader has confirmed at an outdated index through a known fault.
+// staleRead is a read that a leader has confirmed at an outdated index because of a known bug.
 type staleRead struct {
 	fault      Fault
 	handle     core.HandleID
 	key        string
 	commit     core.Index // the index that the read should have waited for
-	answeredAt int        // the event in which it was answered before that index was applied, or 0
+	answeredAt int        // the event that answered the read before its node had applied that index, or 0
 }
 
-// askedRead returns the read that the latest event has brought to a node, and that node; 0 if there is none.
+// askedRead returns the read that a node received in the latest event, and that node. Both are zero if there is none.
 func askedRead(r inspect.Step) (core.HandleID, core.NodeID) {
 	switch e := r.Event.(type) {
 	case core.Read:
@@ -45,7 +46,8 @@ func askedRead(r inspect.Step) (core.HandleID, core.NodeID) {
 	return core.HandleID{}, 0
 }
 
-// observeRead records a read that the latest event has made stale.
+// observeRead records a stale read if a leader with an outdated commit index has just received a read, and a known bug
+// makes it confirm the read.
 func (t *Tracker) observeRead(r inspect.Step) {
 	nodes := r.Cluster.Nodes()
 	handle, receiver := askedRead(r)
@@ -68,7 +70,8 @@ func (t *Tracker) observeRead(r inspect.Step) {
 	}
 }
 
-// singleVoterFault returns the fault through which a leader confirms reads at once although it must not, or "".
+// singleVoterFault returns the bug that makes the leader of a single-voter configuration confirm reads when it must
+// not, or "".
 func singleVoterFault(n *core.Node) Fault {
 	m, s := n.Membership(), n.State()
 	switch {
@@ -88,14 +91,14 @@ func servesOnLease(n *core.Node) bool {
 	return isSound(n) && n.Options().LeaseReads && inspect.TermAt(n, s.Commit) == s.Term
 }
 
-// isOnTime reports whether no clock has been wrong, and a node has missed no timer. The library warns that a lease
-// needs that, so it is not to blame otherwise.
+// isOnTime reports whether the run has had no clock fault, and n has missed no timer. etcd/raft documents that leases
+// need reliable clocks, so a stale read is not its bug otherwise.
 func (t *Tracker) isOnTime(n *core.Node, now core.Time) bool {
 	timer, _ := n.Timer()
 	return !t.hadClockFault && timer.Due >= now
 }
 
-// onAnswer records that a stale read was answered from an outdated state.
+// onAnswer sets answeredAt if the request is a stale read that was answered from an outdated state.
 func (t *Tracker) onAnswer(handle core.HandleID, event int) {
 	for i, read := range t.staleReads {
 		if read.handle == handle && t.nodes[handle.Node].applied < read.commit {
@@ -104,9 +107,9 @@ func (t *Tracker) onAnswer(handle core.HandleID, event int) {
 	}
 }
 
-// explainByRead returns the fault of the stale read that can have broken Linearizability, or "". The answer that no
-// order explains is usually that read's own. But if a write in doubt can explain it, the contradiction shows only
-// in a later answer about the same key.
+// explainByRead returns the bug behind a stale read that may have violated Linearizability, or "". The checker usually
+// reports the violation at that read's own response. But if a write with an unknown outcome could account for the
+// response, the contradiction only appears in a later response for the same key.
 func (t *Tracker) explainByRead(v check.Violation, checker *check.Checker) Fault {
 	for _, read := range t.staleReads {
 		answered := read.answeredAt != 0 && read.answeredAt <= v.Event

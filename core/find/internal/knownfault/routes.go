@@ -9,26 +9,31 @@ import (
 	"glassraft/core/schedule"
 )
 
-// Most known faults need a dozen unlikely events in the right order. With find.World.SeekKnownFaults, most runs
-// begin with a route: a list of phases that lead towards one fault from whatever state the cluster is in.
-// Between the phases, the cluster runs without faults. A route that doesn't suit the run's options comes to nothing.
+// With find.World.SeekKnownFaults, most runs begin with a route: a list of phases that lead towards one bug from
+// whatever state the cluster is in. While a phase waits, the cluster runs normally, without random faults. A route that
+// doesn't suit the run's options simply fails to trigger its bug.
+//
+// All phases are created before the route has chosen its nodes. That is why the helpers take functions or **core.Node,
+// which they evaluate when the phase runs. Membership changes use etcd/raft's notation: v4 adds the voter S4, l4 makes
+// it a learner, and r4 removes it.
 
-// Route steers one run.
+// Route steers one run towards a known bug.
 type Route struct {
 	phases []phase
 	c      *core.Cluster
-	// leader and other are the nodes that the route is about; see chooseNodes.
+	// leader and other are the two nodes that the route acts on; see chooseNodes. Comments call them "the leader" and
+	// "the other node", even after their roles have changed.
 	leader, other *core.Node
 	changeIndex   core.Index // the index of the change that beginChange has proposed
 
-	EndsStuck bool // it leads to a fault that costs progress
+	EndsStuck bool // the route leads to a liveness bug
 }
 
 // phase returns the next event, or nil to let the cluster run, and reports whether the phase is over.
 type phase func() (e core.Event, over bool)
 
-// DrawRoute returns a route to a broken guarantee or a panic for half of all random numbers. If stuck is set, it returns one to a
-// fault that costs progress for another quarter. For the rest, it returns nil.
+// DrawRoute uses a random number to pick a route. Half of the time, it returns a route to a safety violation or a
+// panic. If stuck is set, it returns a route to a liveness bug another quarter of the time. Otherwise it returns nil.
 func DrawRoute(random uint64, c *core.Cluster, stuck bool) *Route {
 	var routes []func(*Route) []phase
 	for _, row := range catalogue {
@@ -77,7 +82,8 @@ func oneEvent(event func() core.Event) phase {
 // until returns a phase that lets the cluster run until a condition holds.
 func until(holds func() bool) phase { return func() (core.Event, bool) { return nil, holds() } }
 
-// chooseNodes waits for a leader that has committed in its term, and takes another voter, if there is one.
+// chooseNodes returns a phase that waits for a leader that has applied an entry of its term, and then sets p.leader and
+// p.other. If the leader is the only voter, both are the same node.
 func (p *Route) chooseNodes() phase {
 	return until(func() bool {
 		p.leader, p.other = nil, nil
@@ -153,7 +159,8 @@ func (p *Route) write(leader **core.Node) []phase {
 		}),
 		func() (core.Event, bool) {
 			if _, applies := (*leader).Pending(); len(applies) > 0 && (*leader).Applied() < index {
-				return core.ApplyThread{Node: (*leader).ID(), Now: true}, false // before the commit index is on disk
+				// Apply the write before the commit index is on disk.
+				return core.ApplyThread{Node: (*leader).ID(), Now: true}, false
 			}
 			return nil, (*leader).Applied() >= index
 		},
@@ -221,7 +228,8 @@ func (p *Route) toTornChanges() []phase {
 	)
 }
 
-// toVoteForLostLog lets a follower whose disk hangs ask for votes. It crashes, and campaigns again before they arrive.
+// toVoteForLostLog makes a follower ask for votes while its disk hangs. The follower then crashes, and campaigns again
+// before the votes arrive.
 func (p *Route) toVoteForLostLog() []phase {
 	campaign := oneEvent(func() core.Event { return core.Campaign{Node: p.other.ID()} })
 	setDisk := func(speed core.Permille) phase {
@@ -240,7 +248,8 @@ func (p *Route) toVoteForLostLog() []phase {
 	)
 }
 
-// toRemovedLeader lets the leader of two voters remove itself. The other one takes over and writes.
+// toRemovedLeader makes the leader of two voters remove itself. The other node takes over and commits a write, and then
+// the old leader gets a read.
 func (p *Route) toRemovedLeader() []phase {
 	return slices.Concat(
 		p.reduceVotersTo(2),
@@ -255,7 +264,7 @@ func (p *Route) toRemovedLeader() []phase {
 	)
 }
 
-// toEarlyRead crashes a single voter that has just confirmed a write, and reads as soon as it leads again.
+// toEarlyRead crashes a single voter that has just acknowledged a write, and reads as soon as it leads again.
 func (p *Route) toEarlyRead() []phase {
 	return slices.Concat(
 		p.reduceVotersTo(1), // the leader is also the other node
@@ -277,7 +286,8 @@ func (p *Route) read() []phase {
 	}
 }
 
-// toEmptyChange enters a joint configuration, and asks to leave it with the transition that entered it.
+// toEmptyChange enters a joint configuration, and then proposes to leave it with an empty change that has
+// TransitionExplicit.
 func (p *Route) toEmptyChange() []phase {
 	return slices.Concat(
 		[]phase{p.chooseNodes()},

@@ -10,8 +10,8 @@ import (
 	"glassraft/core/internal/inspect"
 )
 
-// These routes lead to the faults that cost progress. Each ends with the cluster stuck. The run must stop there, because another fault
-// could free it.
+// stuckRoutes lists the routes to liveness bugs. Each ends with the cluster stuck. The run must stop there, because a
+// random fault could get the cluster going again.
 var stuckRoutes = []func(*Route) []phase{
 	(*Route).toLongestAtRemoved,
 	(*Route).toLongestAtLearner,
@@ -37,7 +37,8 @@ func ofType(kind raftpb.MessageType) func(*core.Message) bool {
 	return func(m *core.Message) bool { return m.Raft.GetType() == kind }
 }
 
-// beginChange returns the phases that propose a membership change to an idle cluster, and send it. changes is called then.
+// beginChange returns the phases that wait for an idle cluster, propose a membership change, and let the leader send
+// it. They don't wait for the commit. The changes function is called at the time of the proposal.
 func (p *Route) beginChange(changes func() string, transition core.Transition) []phase {
 	return []phase{
 		until(p.isIdle),
@@ -62,12 +63,12 @@ func (p *Route) isIdle() bool {
 
 func (p *Route) hasApplied(n *core.Node) bool { return n.Applied() >= p.changeIndex }
 
-// announcesCommit reports whether a message says that the change is committed.
+// announcesCommit reports whether a message's commit index covers the change at changeIndex.
 func (p *Route) announcesCommit(m *core.Message) bool {
 	return core.Index(m.Raft.GetCommit()) >= p.changeIndex
 }
 
-// hasLaterEntry reports whether a message has an entry that follows the change.
+// hasLaterEntry reports whether a message has an entry after changeIndex.
 func (p *Route) hasLaterEntry(m *core.Message) bool {
 	isLater := func(e *raftpb.Entry) bool { return core.Index(e.GetIndex()) > p.changeIndex }
 	return slices.ContainsFunc(m.Raft.GetEntries(), isLater)
@@ -93,7 +94,8 @@ func (p *Route) thirdVoter() core.NodeID {
 	return p.other.ID()
 }
 
-// toLongestAtRemoved lets the leader of two voters remove itself. The other one gets neither the commit nor the next entry.
+// toLongestAtRemoved makes the leader of two voters remove itself. The other node never learns that the change is
+// committed, and doesn't get the next entry.
 func (p *Route) toLongestAtRemoved() []phase {
 	return slices.Concat(
 		p.reduceVotersTo(2),
@@ -137,7 +139,8 @@ func (p *Route) toReadAtLastVoter() []phase {
 	)
 }
 
-// toDroppedLeave enters a joint configuration during a hand-over that fails.
+// toDroppedLeave enters a joint configuration during a leadership transfer that fails, so that the leader drops its own
+// proposal to leave the configuration.
 func (p *Route) toDroppedLeave() []phase {
 	hasGivenUp := func() bool {
 		_, transfers := p.leader.Transferee()
@@ -153,7 +156,8 @@ func (p *Route) toDroppedLeave() []phase {
 	)
 }
 
-// toLaterTerm removes a voter behind its back, and makes another one a learner. Only the learner hears the removed node campaign.
+// toLaterTerm isolates a voter and removes it, and demotes another voter to a learner. When the removed node campaigns,
+// only the learner gets its vote requests, and so moves to a later term than the leader.
 func (p *Route) toLaterTerm() []phase {
 	var removed core.NodeID
 	return slices.Concat(
