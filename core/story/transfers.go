@@ -56,7 +56,8 @@ func (w *writer) whyOrderIgnored(id core.NodeID, latest core.Membership) string 
 // whyTransferIgnored says why node id has just ignored a request to transfer leadership; "" if it hasn't.
 func (w *writer) whyTransferIgnored(id, to core.NodeID) say.Text {
 	switch {
-	case logged.Contains(w.effects, logged.TransferReplaced): // Any request that cancels a transfer has had an effect.
+	case logged.Contains(w.effects, logged.TransferReplaced):
+		// The request has cancelled an earlier transfer, so it wasn't ignored, even if it names the leader itself.
 		return ""
 	case logged.Contains(w.effects, logged.EarlierTerm, raftpb.MsgTransferLeader):
 		return "it was in a later term"

@@ -44,7 +44,7 @@ type Director struct {
 	scheduled      scheduledAction
 	hold           hold
 	contestedUntil int // two candidates compete until about this turn
-	calmUntil      int // before this turn, moments trigger no action and no new partition begins
+	calmUntil      int // until this turn, moments and new partitions are ignored, so that fallBehind can play out
 	nodes          [core.NodesMax + 1]directedNode
 
 	keptVoter core.NodeID // membership changes spare this voter; 0 until the first change

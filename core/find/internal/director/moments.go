@@ -35,9 +35,9 @@ const (
 // changes which messages and stages the director delays.
 type action func(*Director, *core.Node)
 
-// moments lists the actions that each moment may trigger. Repeating an action makes it more likely. On average, at most
-// one in rarity occurrences triggers an action, and a run's profile may lower that rate. Frequent moments have a high
-// rarity, so that the cluster still makes progress.
+// moments lists the actions that each moment may trigger. Repeating an action makes it more likely. A moment with a
+// rarity of n triggers an action one time in n, or less often if the run's profile lowers that rate. Frequent moments
+// have a high rarity, so that the cluster still makes progress.
 var moments = [momentCount]struct {
 	rarity  int
 	actions []action

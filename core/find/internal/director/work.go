@@ -63,7 +63,7 @@ func (d *Director) giveWork(idle bool) {
 }
 
 // leader returns the newest leader among the running nodes that are not isolated. It returns nil if there is none, or
-// if a voter among them is in a later term. It ignores a leader that is not a voter half of the time.
+// if a voter among them is in a later term. If that leader is not a voter, it returns nil half of the time.
 func (d *Director) leader() *core.Node {
 	var leader *core.Node
 	var term core.Term

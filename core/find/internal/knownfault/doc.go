@@ -17,7 +17,7 @@
 //   - A bug's mechanism is the sequence of steps that triggers it. A bug explains a failure if the run has gone through
 //     its mechanism, and the bug can cause that failure.
 //   - A node is sound if it has no injected driver bug (core.Break), and no rule of Raft is switched off for it.
-//   - A torn write is a disk write that a crash interrupts. It can save the entries but not the HardState.
+//   - A torn write is a disk write that a crash interrupts. It may save the entries and lose the HardState.
 //   - A wrong leader is a node that has won an election because of a known bug.
 //
 // # What each bug explains

@@ -13,9 +13,9 @@ import (
 // whatever state the cluster is in. While a phase waits, the cluster runs normally, without random faults. A route that
 // doesn't suit the run's options simply fails to trigger its bug.
 //
-// All phases are created before the route has chosen its nodes. That is why the helpers take functions or **core.Node,
-// which they evaluate when the phase runs. Membership changes use etcd/raft's notation: v4 adds the voter S4, l4 makes
-// it a learner, and r4 removes it.
+// Most routes create their phases before they have chosen their nodes. That is why the helpers take functions or
+// **core.Node, which they evaluate when the phase runs. Membership changes use etcd/raft's notation: v4 adds the voter
+// S4, l4 makes it a learner, and r4 removes it.
 
 // Route steers one run towards a known bug.
 type Route struct {
