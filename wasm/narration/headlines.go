@@ -17,7 +17,7 @@ import (
 // headline says what some nodes did, which is the same for all of them.
 func (t *teller) headline(group []*act) say.Text {
 	nodes := nodesOf(group)
-	text := t.phrase(group[0]).Say(len(nodes), t.who(nodes))
+	text := t.phrase(group[0]).Say(len(nodes), t.subject(nodes))
 	if slices.ContainsFunc(group, func(a *act) bool { return !a.Again || t.rivalsOf(a) != nil }) {
 		return text
 	}
@@ -50,7 +50,7 @@ func (t *teller) phrase(a *act) *Phrase {
 	if a.Item.VoteChanged { // The name of its property, Monotonic Term, suggests that a term went back.
 		return fixed("A node has changed its vote")
 	}
-	return Finished(cmp.Or(t.ownPart(a), a.Item.Last.Text, a.Item.Text))
+	return Finished(cmp.Or(t.ownCrashOrRestart(a), a.Item.Last.Text, a.Item.Text))
 }
 
 // handlingPhrase tells an event that has a stop only because the reader has caused it.
@@ -83,8 +83,8 @@ func isLateAppend(d *view.Decision) bool {
 	return d.Outcome == view.Passed && d.Appended+d.Deleted == 0
 }
 
-// ownPart tells a crash or a restart that the story lumps together with those of earlier stops. For any other act, it returns "".
-func (t *teller) ownPart(a *act) say.Text {
+// ownCrashOrRestart tells a crash or a restart that the story lumps together with those of earlier stops. For any other act, it returns "".
+func (t *teller) ownCrashOrRestart(a *act) say.Text {
 	beganEarlier := t.stop.Previous != nil && a.Item.Event <= t.history.Depth(t.stop.Previous.Event)
 	if a.Kind != stop.Action || a.count > 1 || !beganEarlier {
 		return ""

@@ -9,8 +9,8 @@ import (
 	"glassraft/core/story"
 )
 
-// breaches says for each property what it means to break it. The checker's own reason is exact, but names entries by codes.
-var breaches = map[check.Property]say.Text{
+// violationTexts says for each property what it means to break it. The checker's own reason is exact, but names entries by codes.
+var violationTexts = map[check.Property]say.Text{
 	check.LeaderAppendOnly:   "A leader has replaced an entry in its own log.",
 	check.LogMatching:        "Entries with the same index and term differ, or come after different entries.",
 	check.LeaderCompleteness: "A leader lacks an entry that was committed in an earlier term, and may overwrite it.",

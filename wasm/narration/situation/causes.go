@@ -48,22 +48,22 @@ func (f *facts) causes(n *view.Node, peers []core.NodeID) (clauses []say.Text) {
 	}
 	gone := filter(peers, f.isGone)
 	peers = filter(peers, f.canReturn)
-	add(f.with(check.PeerDown, n, peers), "{nodes} is down", "{nodes} are down")
+	add(f.withReach(check.PeerDown, n, peers), "{nodes} is down", "{nodes} are down")
 	add(filter(gone, f.hasLostData), "{nodes} has lost its data and can’t safely rejoin", "{nodes} have lost their data and can’t safely rejoin")
 	add(slices.DeleteFunc(gone, f.hasLostData), "{nodes} has panicked", "{nodes} have panicked")
-	add(f.with(check.PeerMissing, n, peers), "{nodes} was never started", "{nodes} were never started")
-	add(f.with(check.PeerPaused, n, peers), "{nodes} is frozen", "{nodes} are frozen")
-	add(f.with(check.PeerHanging, n, peers), "the disk of {nodes} hangs", "the disks of {nodes} hang")
+	add(f.withReach(check.PeerMissing, n, peers), "{nodes} was never started", "{nodes} were never started")
+	add(f.withReach(check.PeerPaused, n, peers), "{nodes} is frozen", "{nodes} are frozen")
+	add(f.withReach(check.PeerHanging, n, peers), "the disk of {nodes} hangs", "the disks of {nodes} hang")
 	isUnheard := func(id core.NodeID) bool { return f.reach[id][n.ID] == check.PeerUnreached }
-	movedOn := f.with(check.PeerMovedOn, n, peers) // A cut link back matters more than their term.
+	movedOn := f.withReach(check.PeerMovedOn, n, peers) // A cut link back matters more than their term.
 	add(slices.DeleteFunc(slices.Clone(movedOn), isUnheard), "{nodes} is in a later term", "{nodes} are in a later term")
-	switch unreached := f.with(check.PeerUnreached, n, peers); {
+	switch unreached := f.withReach(check.PeerUnreached, n, peers); {
 	case len(unreached) > 1 && len(unreached) == len(f.Frame.Nodes)-1:
 		clauses = append(clauses, say.Fill("{node} reaches nobody else", n.ID))
 	case unreached != nil:
 		clauses = append(clauses, say.Fill("{node} can’t reach {others}", n.ID, anyOf(unreached)))
 	}
-	if unheard := append(f.with(check.PeerUnheard, n, peers), filter(movedOn, isUnheard)...); unheard != nil {
+	if unheard := append(f.withReach(check.PeerUnheard, n, peers), filter(movedOn, isUnheard)...); unheard != nil {
 		clauses = append(clauses, say.Fill("{node} can’t hear {others}", n.ID, anyOf(unheard)))
 	}
 	return clauses
@@ -115,11 +115,11 @@ func (f *facts) describeNetwork() say.Text {
 
 // majority says how many voters a leader needs, such as "2 of 3".
 func (f *facts) majority(m view.Membership) say.Text {
-	return f.share(m, func(voters []core.NodeID) int { return len(voters)/2 + 1 })
+	return f.describeShare(m, func(voters []core.NodeID) int { return len(voters)/2 + 1 })
 }
 
-// share counts some of the voters, in each half of a joint configuration.
-func (f *facts) share(m view.Membership, count func(voters []core.NodeID) int) say.Text {
+// describeShare counts some of the voters, in each half of a joint configuration.
+func (f *facts) describeShare(m view.Membership, count func(voters []core.NodeID) int) say.Text {
 	of := func(voters []core.NodeID) say.Text { return say.Fill("{count} of {total}", count(voters), len(voters)) }
 	switch {
 	case len(m.Outgoing) > 0:

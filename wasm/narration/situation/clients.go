@@ -112,5 +112,5 @@ func failedClients(f *facts) *Situation {
 	if f.clients.givenUp == 0 {
 		return nil
 	}
-	return tell(say.Fill("{leader} leads, but requests went unanswered", f.leader.ID), "", f.write())
+	return newSituation(say.Fill("{leader} leads, but requests went unanswered", f.leader.ID), "", f.write())
 }

@@ -17,7 +17,7 @@ const normalSpeed core.Permille = 1000
 
 // repairs returns the moves that let some peers answer a node.
 func (f *facts) repairs(n *view.Node, peers []core.NodeID) []Move {
-	with := func(reach check.Reach) []core.NodeID { return f.with(reach, n, filter(peers, f.canReturn)) }
+	with := func(reach check.Reach) []core.NodeID { return f.withReach(reach, n, filter(peers, f.canReturn)) }
 	moves := []Move{
 		unfreeze(with(check.PeerPaused)),
 		repairDisks(with(check.PeerHanging)),
@@ -39,7 +39,7 @@ func (f *facts) addOtherFaults(s *Situation) {
 			return !f.answers(f.node(id), peer) && f.reach[id][peer] != check.PeerMovedOn
 		})
 	}
-	if running := filter(counted, func(id core.NodeID) bool { return runs(f.node(id)) }); running != nil {
+	if running := filter(counted, func(id core.NodeID) bool { return isRunning(f.node(id)) }); running != nil {
 		id := slices.MaxFunc(running, func(a, b core.NodeID) int { return len(peersOf(a)) - len(peersOf(b)) })
 		if causes := f.causes(f.node(id), peersOf(id)); causes != nil {
 			s.add(say.Fill("Also, {causes}.", joinClauses(causes)), f.repairs(f.node(id), peersOf(id))...)

@@ -35,7 +35,7 @@ func isDiskSlow(n *view.Node) bool {
 func (f *facts) addSpeeds(s *Situation) {
 	var clauses []say.Text
 	reset, slowDisks := Move{Label: "Reset the speeds"}, map[core.Permille][]core.NodeID{}
-	for _, id := range f.nodes(runs) {
+	for _, id := range f.nodes(isRunning) {
 		n := f.node(id)
 		if n.ClockSpeed != 0 && (n.ClockSpeed < normalSpeed-tolerance || n.ClockSpeed > normalSpeed+tolerance) {
 			clauses = append(clauses, say.Fill("{node}’s clock runs at {speed} speed", id, n.ClockSpeed))
@@ -49,7 +49,7 @@ func (f *facts) addSpeeds(s *Situation) {
 	for _, speed := range slices.Sorted(maps.Keys(slowDisks)) {
 		nodes := slowDisks[speed]
 		clause := say.Count(len(nodes), "the disk of {nodes} runs at {speed} speed", "the disks of {nodes} run at {speed} speed", names(nodes), speed)
-		if !s.tellsWriteTime {
+		if !s.mentionsWriteTime {
 			clause = say.Fill("{speed} ({time} for a write)", clause, f.writeTime(nodes...).text())
 		}
 		clauses = append(clauses, clause)
@@ -62,7 +62,7 @@ func (f *facts) addSpeeds(s *Situation) {
 func (f *facts) addBacklogs(s *Situation) {
 	var longest core.Time
 	var held []core.NodeID
-	for _, id := range f.nodes(runs) {
+	for _, id := range f.nodes(isRunning) {
 		writes, _ := f.History.Cluster().Nodes()[id-1].Pending()
 		if len(writes) == 0 || f.node(id).DiskHangs {
 			continue

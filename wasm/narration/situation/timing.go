@@ -47,9 +47,9 @@ func (f *facts) latency(from, to core.NodeID) span {
 	return span{link.LatencyMin, link.LatencyMax}
 }
 
-// addSlowWay adds a sentence about the way between a node and its peers, with the repairs. If the way leads to the other data centre,
+// addSlowPath adds a sentence about the way between a node and its peers, with the repairs. If the way leads to the other data centre,
 // and its links alone are fast enough, bringing the far nodes back comes first.
-func (f *facts) addSlowWay(s *Situation, text say.Text, id core.NodeID, peers ...core.NodeID) {
+func (f *facts) addSlowPath(s *Situation, text say.Text, id core.NodeID, peers ...core.NodeID) {
 	s.add(text)
 	across := filter(peers, func(peer core.NodeID) bool { return f.node(peer).Far != f.node(id).Far })
 	areLinksTooSlow := across == nil || f.roundTrip(id, across...).most-2*core.FarDelay >= f.timeoutOf(id).least
@@ -80,8 +80,8 @@ func (f *facts) isTooSlow(n *view.Node, peer core.NodeID) bool {
 	return isInTouch && f.roundTrip(n.ID, peer).most+f.writeTime(peer).most >= f.timeoutOf(n.ID).least
 }
 
-// isEarly reports whether the election timeout is so long that hardly an election can have ended since the reader last acted.
-func (f *facts) isEarly(n *view.Node) bool {
+// isTooEarlyToJudge reports whether the election timeout is so long that hardly an election can have ended since the reader last acted.
+func (f *facts) isTooEarlyToJudge(n *view.Node) bool {
 	elapsed := f.Frame.Now - f.History.Time(stop.SinceLatestAction(f.History).Action)
 	isSlow := func(id core.NodeID) bool { return f.isTooSlow(n, id) }
 	timeout := f.timeoutOf(n.ID).most
@@ -116,7 +116,7 @@ func (f *facts) addRoundTrips(s *Situation, n *view.Node, peers []core.NodeID) {
 	if trip.most < timeout.least || write.most >= timeout.least {
 		text = say.Fill("A disk write on {others} takes {write} and a round trip {trip}, but {node}’s election timeout is {timeout}.",
 			anyOf(slow), write.text(), trip.text(), n.ID, timeout.text())
-		s.tellsWriteTime = true
+		s.mentionsWriteTime = true
 	}
 	hasSlowDisk := slices.ContainsFunc(slow, func(id core.NodeID) bool { return isDiskSlow(f.node(id)) })
 	if hasSlowDisk && write.most > trip.most { // addSpeeds has the repair.
@@ -124,7 +124,7 @@ func (f *facts) addRoundTrips(s *Situation, n *view.Node, peers []core.NodeID) {
 		s.isTooSlow = true
 		return
 	}
-	f.addSlowWay(s, text, n.ID, slow...)
+	f.addSlowPath(s, text, n.ID, slow...)
 }
 
 // hasCampaigned reports whether a node is asking for votes, or has done so since the reader last acted.
@@ -150,10 +150,10 @@ func (f *facts) hasSameTimeouts() bool {
 
 // addLateHeartbeats gives the numbers if a leader's heartbeats can be further apart than a follower waits.
 func (f *facts) addLateHeartbeats(s *Situation, leader, follower core.NodeID) {
-	interval, way, timeout := f.ticks(leader, f.options(leader).HeartbeatTick), f.latency(leader, follower), f.timeoutOf(follower)
-	if max(interval+way.most-way.least, way.most) >= timeout.least {
-		f.addSlowWay(s, say.Fill("{leader}’s heartbeats leave every {interval} ms and take {latency} to reach {node}, which waits only {timeout}.",
-			leader, millis(interval), way.text(), follower, timeout.text()), follower, leader)
+	interval, latency, timeout := f.ticks(leader, f.options(leader).HeartbeatTick), f.latency(leader, follower), f.timeoutOf(follower)
+	if max(interval+latency.most-latency.least, latency.most) >= timeout.least {
+		f.addSlowPath(s, say.Fill("{leader}’s heartbeats leave every {interval} ms and take {latency} to reach {node}, which waits only {timeout}.",
+			leader, millis(interval), latency.text(), follower, timeout.text()), follower, leader)
 	}
 }
 

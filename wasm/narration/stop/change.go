@@ -139,12 +139,12 @@ func (c *Change) outranks(earlier *Change) bool {
 	return c.Kind.Rank() >= earlier.Kind.Rank() && !onlyFollows && !hidesVoter
 }
 
-// memoryMax is the number of changes that Earlier looks back. It bounds the cost of a search.
-const memoryMax = 1000
+// lookBackMax is the number of changes that Earlier looks back. It bounds the cost of a search.
+const lookBackMax = 1000
 
 // Earlier walks back from c, and returns the first change that matches, or nil. c may be nil.
 func (c *Change) Earlier(matches func(*Change) bool) *Change {
-	for left := memoryMax; c != nil && left > 0; c, left = c.older, left-1 {
+	for left := lookBackMax; c != nil && left > 0; c, left = c.older, left-1 {
 		if matches(c) {
 			return c
 		}

@@ -15,7 +15,7 @@ const overdueAfter = 1100 * core.Millisecond
 func IsAtRest(h *history.History, since core.Time) bool {
 	f := fold{state: *stateAt(h, h.At()), cluster: h.Cluster()}
 	isActive := func(c *core.Client) bool { _, is := c.Due(); return is }
-	if f.mainChange != nil || f.stuck != nil || slices.ContainsFunc(f.cluster.Clients(), isActive) {
+	if f.mainChange != nil || f.deferred != nil || slices.ContainsFunc(f.cluster.Clients(), isActive) {
 		return false
 	}
 	quiet := f.cluster.Now() - since

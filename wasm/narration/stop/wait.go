@@ -12,7 +12,7 @@ import (
 
 // waits reports whether the main change has something to wait for before its stop. Nothing waits for longer than a round trip.
 func (f *fold) waits() bool {
-	limit := f.since + f.roundTrip()
+	limit := f.mainSince + f.roundTrip()
 	switch {
 	case f.cluster.Now() > limit, f.hasAdded(IgnoresRule):
 		return false
@@ -21,7 +21,7 @@ func (f *fold) waits() bool {
 	case f.mainChange.Kind == IgnoresLate && f.waveWaits(limit):
 		return true
 	case slices.Contains(minor, f.mainChange.Kind): // Whatever comes next will tell it, too.
-		return f.awaitsNode(limit, isWriting) || f.awaitsMessage(limit, f.bringsNews)
+		return f.awaitsNode(limit, isWriting) || f.awaitsMessage(limit, f.mayCauseChange)
 	}
 	return f.waveWaits(limit) && f.waveWaits(f.beforeNextDecision(limit))
 }
@@ -33,7 +33,7 @@ func (f *fold) roundTrip() core.Time {
 // headlineWaits lets a node finish what the headline says, and lets a burst share one stop.
 func (f *fold) headlineWaits(limit core.Time) bool {
 	s := f.mainChange
-	beforeArrival := f.since + f.cluster.UsualLink().LatencyMin - 1
+	beforeArrival := f.mainSince + f.cluster.UsualLink().LatencyMin - 1
 	switch s.Kind {
 	case Campaigns, AsksForPreVotes: // Rivals that can't hear of each other in time go together.
 		return f.awaitsNode(beforeArrival, func(n *core.Node, limit core.Time) bool {
@@ -51,7 +51,7 @@ func (f *fold) headlineWaits(limit core.Time) bool {
 	case Answers, ReportsFailure:
 		return isApplying(f.node(s.Node), limit)
 	case Commits:
-		return f.awaitsMessage(beforeArrival, func(m *core.Message) bool { return m.To() == s.Node && f.isNewCopy(m) })
+		return f.awaitsMessage(beforeArrival, func(m *core.Message) bool { return m.To() == s.Node && f.acksUncommitted(m) })
 	case StepsBack:
 		return f.awaitsMessage(beforeArrival, func(m *core.Message) bool {
 			return m.To() == s.Node && m.From() != s.Peer && m.Raft.GetReject()
@@ -104,11 +104,11 @@ func (f *fold) beforeNextDecision(limit core.Time) core.Time {
 	}
 	var first *core.Message // This is asked again after each answer, so only the next one matters.
 	for _, m := range f.cluster.InFlight() {
-		if f.arrives(m) && f.isReadersDuplicate(m) {
+		if f.arrives(m) && f.isUserDuplicate(m) {
 			limit = min(limit, m.Due-1)
 		}
 		isEarlier := m.Due <= limit && (first == nil || m.Due < first.Due)
-		if isEarlier && f.arrives(m) && (f.isNewCopy(m) || isGrantedVote(m)) {
+		if isEarlier && f.arrives(m) && (f.acksUncommitted(m) || isGrantedVote(m)) {
 			first = m
 		}
 	}
@@ -174,7 +174,7 @@ func (f *fold) isParked(m *core.Message) bool {
 	return m.Held || int(m.To()) <= len(f.cluster.Nodes()) && f.node(m.To()).Frozen()
 }
 
-func (f *fold) bringsNews(m *core.Message) bool {
+func (f *fold) mayCauseChange(m *core.Message) bool {
 	hasLaterTerm := core.Term(m.Raft.GetTerm()) > f.node(m.To()).State().Term
 	isOfElection := hasLaterTerm || isAboutVotes(m)
 	return isOfElection || bringsEntries(m) || f.bringsCommit(m)
@@ -188,8 +188,8 @@ func (f *fold) bringsCommit(m *core.Message) bool {
 	return core.Index(m.Raft.GetCommit()) > f.node(m.To()).State().Commit
 }
 
-// isNewCopy reports whether a message acknowledges an entry that its leader has yet to commit.
-func (f *fold) isNewCopy(m *core.Message) bool {
+// acksUncommitted reports whether a message acknowledges an entry that its leader has yet to commit.
+func (f *fold) acksUncommitted(m *core.Message) bool {
 	isAcknowledgement := m.Raft.GetType() == raftpb.MsgAppResp && !m.Raft.GetReject()
 	return isAcknowledgement && core.Index(m.Raft.GetIndex()) > f.node(m.To()).State().Commit
 }
@@ -210,19 +210,19 @@ func (f *fold) isPassing() bool {
 		return false
 	}
 	// news is the latest change that isn't a routine step of this one entry. It must be the win itself.
-	news := f.newest.Earlier(func(c *Change) bool {
+	lastOther := f.newest.Earlier(func(c *Change) bool {
 		if slices.Contains(steps, c.Kind) {
 			return c.First != s.Last || c.Last != s.Last
 		}
 		return c.Kind != Yields && !slices.Contains(minor, c.Kind)
 	})
-	if news == nil || news.Kind != Wins {
+	if lastOther == nil || lastOther.Kind != Wins {
 		return false
 	}
-	if f.node(news.Node).State().Commit+1 < s.Last { // It will commit older entries too, which deserves every stop.
+	if f.node(lastOther.Node).State().Commit+1 < s.Last { // It will commit older entries too, which deserves every stop.
 		return false
 	}
 	limit := f.cluster.Now() + f.roundTrip()
-	leadsOn := func(m *core.Message) bool { return f.isNewCopy(m) || f.bringsCommit(m) }
+	leadsOn := func(m *core.Message) bool { return f.acksUncommitted(m) || f.bringsCommit(m) }
 	return f.awaitsNode(limit, isApplying) || f.awaitsMessage(limit, leadsOn)
 }

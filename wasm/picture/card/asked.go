@@ -79,8 +79,8 @@ func findAsked(h *history.History, scope Scope, frame *view.Frame) (routine deci
 	return routine, nil
 }
 
-// pointingAt returns a copy of a decision that points out the check with a number. Without such a check, it returns d.
-func pointingAt(d *view.Decision, number int) *view.Decision {
+// withDecider returns a copy of a decision that points out the check with a number. Without such a check, it returns d.
+func withDecider(d *view.Decision, number int) *view.Decision {
 	if d == nil || number < 1 || number > len(d.Checks) {
 		return d
 	}

@@ -21,8 +21,8 @@ type counts struct {
 	card  *view.Decision
 	bands []*view.Decision
 
-	of   countsBasis
-	kept keptCount
+	basis  countsBasis
+	cached cachedCount
 }
 
 // countsBasis is everything that the counts depend on.
@@ -34,10 +34,10 @@ type countsBasis struct {
 	isFast      bool
 }
 
-// keptCount caches the last decided count of the newer of two leaders.
-type keptCount struct {
-	place core.Fingerprint
-	count *view.Decision
+// cachedCount caches the last decided count of the newer of two leaders.
+type cachedCount struct {
+	fingerprint core.Fingerprint
+	count       *view.Decision
 }
 
 // Description returns the description that the left column shows, or nil.
@@ -53,7 +53,7 @@ func (m *Model) Marks() *narration.Marks {
 
 // Counts returns the counts to draw as bands: the one that the card or the stop is about, and at most one by a rival node.
 func (m *Model) Counts() []*view.Decision {
-	if m.counts.of.frame != m.session.Frame { // Update has yet to see it.
+	if m.counts.basis.frame != m.session.Frame { // Update has yet to see it.
 		return nil
 	}
 	return m.counts.bands
@@ -82,18 +82,18 @@ func (m *Model) updateCounts() error {
 	case s.IsDescriptionCurrent():
 		now.description = s.Description()
 	}
-	if now == c.of {
+	if now == c.basis {
 		return nil
 	}
 	was := *c
-	c.of, c.card, c.bands = now, nil, nil
+	c.basis, c.card, c.bands = now, nil, nil
 	if s.Mode().Recording() != nil || now.isFast { // A fast run would only make them flicker.
 		return nil
 	}
-	own, side := now.shown, core.NodeID(0)
-	if told := now.description; told != nil {
-		open := was.reuse(told.Count.In(s.Frame))
-		c.card, own, side = cmp.Or(told.Decision, open), cmp.Or(open, told.Decision), told.Count.Node
+	own, subject := now.shown, core.NodeID(0)
+	if desc := now.description; desc != nil {
+		open := was.reuse(desc.Count.In(s.Frame))
+		c.card, own, subject = cmp.Or(desc.Decision, open), cmp.Or(open, desc.Decision), desc.Count.Node
 		if isCount(c.card) {
 			own = c.card
 		}
@@ -102,34 +102,34 @@ func (m *Model) updateCounts() error {
 		own = was.reuse(now.count.In(s.Frame))
 	}
 	if isCount(own) {
-		c.bands, side = []*view.Decision{own}, own.Node
+		c.bands, subject = []*view.Decision{own}, own.Node
 	} else if isStep { // Another node's count would be beside the point.
 		return nil
 	}
-	return m.addRivals(side, was)
+	return m.addRivals(subject, was)
 }
 
 // addRivals fills the remaining bands with the counts of rival nodes, the latest term first.
-func (m *Model) addRivals(side core.NodeID, was counts) error {
+func (m *Model) addRivals(subject core.NodeID, was counts) error {
 	const bandsMax = 2
 	c, f := &m.counts, m.session.Frame
 	var rivals []*view.Decision
 	for i := range f.Nodes {
 		n := &f.Nodes[i]
-		if len(c.bands) > 0 && n.ID == side {
+		if len(c.bands) > 0 && n.ID == subject {
 			continue
 		}
 		count := was.reuse(openCount(n))
-		if count != nil && n.ID == side { // It is about another entry than the headline.
+		if count != nil && n.ID == subject { // It is about another entry than the headline.
 			continue
 		}
 		if count == nil && hasOlderRival(n, f) {
-			if err := m.loadKeptCount(n); err != nil {
+			if err := m.loadCachedCount(n); err != nil {
 				return err
 			}
-			count = stillReached(c.kept.count, m.session.History().Cluster())
+			count = ifStillReachable(c.cached.count, m.session.History().Cluster())
 		}
-		isOvertaken := n.Campaign != nil && side != 0 && n.Term < f.Nodes[side-1].Term // It would look like a split vote.
+		isOvertaken := n.Campaign != nil && subject != 0 && n.Term < f.Nodes[subject-1].Term // It would look like a split vote.
 		if isCount(count) && len(narration.Counted(count)) > 0 && !isOvertaken && m.fitsStep(count) {
 			rivals = append(rivals, count)
 		}
@@ -178,20 +178,20 @@ func hasOlderRival(n *view.Node, f *view.Frame) bool {
 	return n == newest && slices.ContainsFunc(f.Nodes, func(o view.Node) bool { return o.ID != n.ID && o.Role == n.Role })
 }
 
-func (m *Model) loadKeptCount(leader *view.Node) (err error) {
-	h, kept := m.session.History(), &m.counts.kept
+func (m *Model) loadCachedCount(leader *view.Node) (err error) {
+	h, cached := m.session.History(), &m.counts.cached
 	switch event := stop.LastDecided(h, h.At(), leader.ID); {
 	case event == history.Start:
-		*kept = keptCount{}
-	case h.Fingerprint(event) != kept.place:
-		kept.place = h.Fingerprint(event)
-		kept.count, err = m.session.Moments().Decision(h, event)
+		*cached = cachedCount{}
+	case h.Fingerprint(event) != cached.fingerprint:
+		cached.fingerprint = h.Fingerprint(event)
+		cached.count, err = m.session.Moments().Decision(h, event)
 	}
 	return err
 }
 
-// stillReached returns a decided count if its node can still talk to all of its members, and otherwise nil.
-func stillReached(count *view.Decision, c *core.Cluster) *view.Decision {
+// ifStillReachable returns a decided count if its node can still talk to all of its members, and otherwise nil.
+func ifStillReachable(count *view.Decision, c *core.Cluster) *view.Decision {
 	if count == nil {
 		return nil
 	}

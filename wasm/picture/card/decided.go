@@ -10,11 +10,11 @@ import (
 type decided struct {
 	*view.Decision
 	event history.EventID
-	after standing // of the node that decided
+	after nodeState // of the node that decided
 }
 
-// standing is what the picture shows of a node, as far as a card could seem to contradict it.
-type standing struct {
+// nodeState is what the picture shows of a node, as far as a card could seem to contradict it.
+type nodeState struct {
 	up     bool
 	role   string
 	term   core.Term
@@ -29,18 +29,18 @@ func decideCurrent(h *history.History, before, after *view.Frame) decided {
 	if d == nil {
 		return decided{}
 	}
-	return decided{d, h.At(), standingOf(&after.Nodes[d.Node-1])}
+	return decided{d, h.At(), stateOf(&after.Nodes[d.Node-1])}
 }
 
-func standingOf(n *view.Node) standing {
-	return standing{n.Up, n.Role, n.Term, n.Vote, n.Log.Last(), [2]int{len(n.Membership.Voters), len(n.Membership.Outgoing)}}
+func stateOf(n *view.Node) nodeState {
+	return nodeState{n.Up, n.Role, n.Term, n.Vote, n.Log.Last(), [2]int{len(n.Membership.Voters), len(n.Membership.Outgoing)}}
 }
 
-// standsIn reports whether there is a decision, and a frame shows its node as the decision left it.
-func (d decided) standsIn(f *view.Frame) bool {
+// holdsIn reports whether there is a decision, and a frame shows its node as the decision left it.
+func (d decided) holdsIn(f *view.Frame) bool {
 	if d.Decision == nil {
 		return false
 	}
 	n, exists := f.Node(d.Node)
-	return exists && standingOf(n) == d.after
+	return exists && stateOf(n) == d.after
 }

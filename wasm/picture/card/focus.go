@@ -17,14 +17,14 @@ type focus struct {
 }
 
 // focusOfStop returns the focus of a stop. Unlike free play, a lesson shows a voter's or a follower's checks while the count is open.
-func focusOfStop(told *narration.Description) focus {
-	f := focus{card: decided{Decision: told.Decision, event: told.Event}, count: told.Count, marks: told.Marks, progress: told.Progress}
-	agrees := slices.Contains([]stop.Kind{stop.Votes, stop.PreVotes, stop.Accepts, stop.Stores}, told.Stop.MainChange.Kind)
+func focusOfStop(desc *narration.Description) focus {
+	f := focus{card: decided{Decision: desc.Decision, event: desc.Event}, count: desc.Count, marks: desc.Marks, progress: desc.Progress}
+	agrees := slices.Contains([]stop.Kind{stop.Votes, stop.PreVotes, stop.Accepts, stop.Stores}, desc.Stop.MainChange.Kind)
 	if f.card.Decision == nil && agrees {
-		f.card.Decision = told.Moment.Decide()
+		f.card.Decision = desc.Moment.Decide()
 	}
 	if f.card.Decision != nil {
-		f.card.after = standingOf(&told.Frame.Nodes[f.card.Node-1])
+		f.card.after = stateOf(&desc.Frame.Nodes[f.card.Node-1])
 	}
 	return f
 }
@@ -45,7 +45,7 @@ func focusOfCard(d decided, end *view.Frame) focus {
 // For a focus without a decision, it returns the count so far.
 func (f *focus) cardIn(frame *view.Frame) decided {
 	switch {
-	case f.card.standsIn(frame):
+	case f.card.holdsIn(frame):
 		return f.card
 	case f.card.Decision == nil:
 		return decided{Decision: f.count.In(frame), event: f.card.event}

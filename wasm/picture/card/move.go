@@ -11,8 +11,8 @@ import (
 
 // This file has what only a challenge's move needs.
 
-// completeMove gives a move without stops the decision in its first event, which may still raise a count.
-func (s *StepStops) completeMove(h *history.History, scope Scope, moments *narration.Moments) error {
+// addFallbackCard gives a move without stops the decision in its first event, which may still raise a count.
+func (s *StepStops) addFallbackCard(h *history.History, scope Scope, moments *narration.Moments) error {
 	if len(s.Stops) > 0 || scope.From == scope.To {
 		return nil
 	}
@@ -32,11 +32,11 @@ func (m *Model) cardOfMove() decided {
 	if m.current < 0 {
 		return m.stepStops.chosen.card
 	}
-	told := m.stepStops.Stops[m.current].told
-	if kind := told.Stop.MainChange.Kind; m.current > 0 && (kind == stop.Loses || kind == stop.LacksVotes) {
-		if before := m.stepStops.Stops[m.current-1].told; before.Stop.MainChange.Kind == stop.RefusesVote {
-			told = before // A lost election only counts the refusals, which say why.
+	desc := m.stepStops.Stops[m.current].desc
+	if kind := desc.Stop.MainChange.Kind; m.current > 0 && (kind == stop.Loses || kind == stop.LacksVotes) {
+		if before := m.stepStops.Stops[m.current-1].desc; before.Stop.MainChange.Kind == stop.RefusesVote {
+			desc = before // A lost election only counts the refusals, which say why.
 		}
 	}
-	return decided{Decision: cmp.Or(told.Decision, told.Count.In(m.session.Frame)), event: told.Event}
+	return decided{Decision: cmp.Or(desc.Decision, desc.Count.In(m.session.Frame)), event: desc.Event}
 }

@@ -27,13 +27,13 @@ func (s *StepStops) findStep(h *history.History, scope Scope, all []*stop.Stop, 
 			return err
 		}
 	}
-	asked.Decision = pointingAt(asked.Decision, scope.Check)
+	asked.Decision = withDecider(asked.Decision, scope.Check)
 	ofCard := stopOfCard(all, asked, start)
-	all = keepNews(h, all, ofCard)
-	if asked.event > start && asked.standsIn(s.end) {
+	all = dropRoutine(h, all, ofCard)
+	if asked.event > start && asked.holdsIn(s.end) {
 		all = endAtCard(h, scope, all, asked, ofCard)
 	}
-	if s.Stops, err = tell(h, trim(h, all, ofCard), moments); err != nil {
+	if s.Stops, err = describeStops(h, trim(h, all, ofCard), moments); err != nil {
 		return err
 	}
 	s.addCard(asked, ofCard, start)
@@ -45,7 +45,7 @@ func (s *StepStops) findStep(h *history.History, scope Scope, all []*stop.Stop, 
 	}
 	for len(s.Stops) > StopsMax {
 		least := slices.MinFunc(s.Stops[:len(s.Stops)-1], func(a, b Stop) int { return cmp.Compare(a.rank(h), b.rank(h)) })
-		s.Stops = slices.DeleteFunc(s.Stops, func(s Stop) bool { return s.told != nil && s.told == least.told })
+		s.Stops = slices.DeleteFunc(s.Stops, func(s Stop) bool { return s.desc != nil && s.desc == least.desc })
 	}
 	return nil
 }
@@ -67,22 +67,22 @@ func stopOfCard(all []*stop.Stop, d decided, start history.EventID) *stop.Stop {
 	return s
 }
 
-// keepNews drops the routine, unless there is nothing else. It never drops kept.
-func keepNews(h *history.History, all []*stop.Stop, kept *stop.Stop) (news []*stop.Stop) {
+// dropRoutine drops the routine, unless there is nothing else. It never drops kept.
+func dropRoutine(h *history.History, all []*stop.Stop, kept *stop.Stop) (remaining []*stop.Stop) {
 	outcomes := []stop.Kind{stop.Answers, stop.Finding, stop.Broken}
 	spreadingCommit := []stop.Kind{stop.LearnsCommit, stop.Applies, stop.Reconfigures}
 	for i, s := range all {
-		followsOutcome := len(news) > 0 && slices.Contains(outcomes, news[len(news)-1].MainChange.Kind)
+		followsOutcome := len(remaining) > 0 && slices.Contains(outcomes, remaining[len(remaining)-1].MainChange.Kind)
 		isAftermath := followsOutcome && slices.Contains(spreadingCommit, s.MainChange.Kind)
 		isUndone := i+1 < len(all) && isReboot(h.Mark(s.Event), h.Mark(all[i+1].Event))
 		if s == kept || !isAftermath && !isUndone && !spreadsEmptyEntry(s) {
-			news = append(news, s)
+			remaining = append(remaining, s)
 		}
 	}
-	if news == nil {
+	if remaining == nil {
 		return all
 	}
-	return news
+	return remaining
 }
 
 // isReboot reports whether an event is a crash, and the next stop restarts that node. The restart's stop stands for both.
@@ -116,7 +116,7 @@ func (s *StepStops) addCard(d decided, ofCard *stop.Stop, start history.EventID)
 	}
 	s.chosen = focusOfCard(d, s.end)
 	i, isAtStop := slices.BinarySearchFunc(s.Stops, d.event, func(s Stop, event history.EventID) int { return cmp.Compare(s.Event, event) })
-	if ofCard != nil && s.Stops[i].told.Event == d.event {
+	if ofCard != nil && s.Stops[i].desc.Event == d.event {
 		s.chosen = s.Stops[i].focus
 		s.chosen.card = d
 		if d.Kind == view.DecideVote && len(s.chosen.marks.Cells) == 0 { // The stop of a granted vote doesn't compare the logs.
@@ -124,7 +124,7 @@ func (s *StepStops) addCard(d decided, ofCard *stop.Stop, start history.EventID)
 		}
 	}
 	switch {
-	case isAtStop, ofCard != nil && d.standsIn(s.Stops[i].told.Frame):
+	case isAtStop, ofCard != nil && d.holdsIn(s.Stops[i].desc.Frame):
 		s.Stops[i].IsChosen, s.Stops[i].focus = true, s.chosen
 	case d.event > start, s.IsCardPast():
 		own := Stop{Label: narration.Title(d.Decision), Term: d.after.term, Event: d.event, IsChosen: true, focus: s.chosen}
@@ -136,4 +136,4 @@ func (s *StepStops) addCard(d decided, ofCard *stop.Stop, start history.EventID)
 func (s *StepStops) HasAskedCard() bool { return s.chosen.card.Decision != nil }
 
 // IsCardPast reports whether that decision's node has changed by the end, so that only its stop shows the card.
-func (s *StepStops) IsCardPast() bool { return s.HasAskedCard() && !s.chosen.card.standsIn(s.end) }
+func (s *StepStops) IsCardPast() bool { return s.HasAskedCard() && !s.chosen.card.holdsIn(s.end) }

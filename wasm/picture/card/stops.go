@@ -23,7 +23,7 @@ type Stop struct {
 	Event    history.EventID
 	IsChosen bool // it has the card that the lesson asks for
 
-	told  *narration.Description // nil for a stop that a lesson has added
+	desc  *narration.Description // nil for a stop that a lesson has added
 	focus focus
 }
 
@@ -48,10 +48,10 @@ func Find(h *history.History, scope Scope, moments *narration.Moments) (s StepSt
 		}
 		return s, h.Seek(at)
 	}
-	if s.Stops, err = tell(h, trim(h, all, nil), moments); err != nil {
+	if s.Stops, err = describeStops(h, trim(h, all, nil), moments); err != nil {
 		return s, err
 	}
-	return s, s.completeMove(h, scope, moments)
+	return s, s.addFallbackCard(h, scope, moments)
 }
 
 // trim drops the least important stops until they fit. The last one stays, and so does kept, which may be nil.
@@ -78,32 +78,32 @@ func rankOf(h *history.History, s *stop.Stop, isKept bool) int {
 
 // rank is like rankOf. The stops that a lesson has added, or that have its card, matter most.
 func (s *Stop) rank(h *history.History) int {
-	if s.told == nil {
+	if s.desc == nil {
 		return rankOf(h, nil, true)
 	}
-	return rankOf(h, s.told.Stop, s.IsChosen)
+	return rankOf(h, s.desc.Stop, s.IsChosen)
 }
 
 // IsAction reports whether a stop tells of a fault, a repair or a command.
-func (s *Stop) IsAction() bool { return s.told != nil && s.told.Stop.MainChange.Kind == stop.Action }
+func (s *Stop) IsAction() bool { return s.desc != nil && s.desc.Stop.MainChange.Kind == stop.Action }
 
 // Timing returns the sentence with the milliseconds that decided, or "" unless a stop is about a timeout or a lease.
 func (s *Stop) Timing() say.Text {
-	if s.told == nil {
+	if s.desc == nil {
 		return ""
 	}
-	return s.told.Timing
+	return s.desc.Timing
 }
 
-// tell puts stops into words.
-func tell(h *history.History, all []*stop.Stop, moments *narration.Moments) (stops []Stop, err error) {
+// describeStops puts stops into words.
+func describeStops(h *history.History, all []*stop.Stop, moments *narration.Moments) (stops []Stop, err error) {
 	for _, at := range all {
-		told, err := narration.Tell(h, at, moments)
+		desc, err := narration.Tell(h, at, moments)
 		if err != nil {
 			return nil, err
 		}
-		cause := cmp.Or(told.Timing, told.Sentence) // A caption has one line, and is hidden if it needs more.
-		s := Stop{Label: told.Headline, Cause: cause, Event: at.Event, told: told, focus: focusOfStop(told)}
+		cause := cmp.Or(desc.Timing, desc.Sentence) // A caption has one line, and is hidden if it needs more.
+		s := Stop{Label: desc.Headline, Cause: cause, Event: at.Event, desc: desc, focus: focusOfStop(desc)}
 		if at.MainChange.Kind != stop.Action {
 			s.Term = at.MainChange.Term
 		} else if h.Mark(at.MainChange.Event).Kind == core.KindSetLink { // The headline alone doesn't say for better or worse.

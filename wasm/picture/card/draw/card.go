@@ -12,8 +12,8 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// marks has the class, the icon and the word of each verdict.
-var marks = map[view.Verdict]struct {
+// verdictMarks has the class, the icon and the word of each verdict.
+var verdictMarks = map[view.Verdict]struct {
 	class, icon string
 	word        say.Text
 }{
@@ -26,8 +26,8 @@ var marks = map[view.Verdict]struct {
 // cardKey is the key of the card's element.
 const cardKey = "decision"
 
-// sheet holds everything that the card is drawn from.
-type sheet struct {
+// cardStamp holds everything that the card is drawn from.
+type cardStamp struct {
 	decision, rival *view.Decision
 	down            downNodes
 	isCompact       bool // a stop's headline stands above it, in place of its title
@@ -40,7 +40,7 @@ type sheet struct {
 // Card draws the card of the decision that is shown, and the lists of voters.
 func Card(b *ui.Builder, m *app.Model) {
 	if d := m.Cards.Shown(); d != nil {
-		s := sheet{
+		s := cardStamp{
 			decision:    d,
 			rival:       m.Cards.Rival(),
 			down:        downIn(m.Session.Frame),
@@ -55,7 +55,7 @@ func Card(b *ui.Builder, m *app.Model) {
 	drawVoterLists(b, m)
 }
 
-func (s sheet) draw(b *ui.Builder) {
+func (s cardStamp) draw(b *ui.Builder) {
 	checks := s.checksOf(s.decision)
 	b.Add(ui.RootCard, cardKey, "div", "class", "decision"+ui.When(s.isCompact, " compact")+ui.When(s.isUnfolded, " unfolded"), "role", "group",
 		"aria-labelledby", "decision-title", "data-testid", cardKey)
@@ -72,7 +72,7 @@ func (s sheet) draw(b *ui.Builder) {
 }
 
 // checksOf returns the checks of a decision that the card shows.
-func (s sheet) checksOf(d *view.Decision) []view.Check {
+func (s cardStamp) checksOf(d *view.Decision) []view.Check {
 	checks := d.Checks
 	if !s.hasLogs {
 		checks = withoutLogChecks(checks)
@@ -83,20 +83,20 @@ func (s sheet) checksOf(d *view.Decision) []view.Check {
 	return slices.DeleteFunc(slices.Clone(checks), func(c view.Check) bool { return c.Verdict == view.NotReached && !c.Decides })
 }
 
-func (s sheet) drawChecks(b *ui.Builder, key string, d *view.Decision, checks []view.Check) {
+func (s cardStamp) drawChecks(b *ui.Builder, key string, d *view.Decision, checks []view.Check) {
 	var heads [2]say.Text
 	for i, c := range checks {
 		r, rowKey := describe(d, c), key+"."+strconv.Itoa(i)
 		if s.rival != nil && d.Kind == view.DecideElection {
 			r.question = say.Sentences(say.Fill("Votes for {candidate}?", d.Node), ui.When(c.Tally.Joint, r.question))
 		}
-		needsHeads := r.heads[0] != "" && (r.heads != heads || c.Decides)
+		needsHeads := r.headings[0] != "" && (r.headings != heads || c.Decides)
 		if needsHeads && !s.isCompact {
-			class := "heads" + ui.When(c.Decides, " of-decider") + ui.When(r.heads == heads, " again")
+			class := "heads" + ui.When(c.Decides, " of-decider") + ui.When(r.headings == heads, " again")
 			line := b.Add(cardKey, rowKey+".heads", "div", "class", class, "aria-hidden", "true")
-			b.Text(line, line+".left", "span", r.heads[0])
-			b.Text(line, line+".right", "span", r.heads[1])
-			heads = r.heads
+			b.Text(line, line+".left", "span", r.headings[0])
+			b.Text(line, line+".right", "span", r.headings[1])
+			heads = r.headings
 		}
 		s.drawCheck(b, rowKey, c, r, c.Decides && d == s.decision)
 	}
@@ -115,11 +115,11 @@ func withoutLogChecks(checks []view.Check) []view.Check {
 }
 
 // drawCheck draws a check. The one that decided the card, and not its rival, leads to the library's source.
-func (s sheet) drawCheck(b *ui.Builder, key string, c view.Check, r row, isDecider bool) {
+func (s cardStamp) drawCheck(b *ui.Builder, key string, c view.Check, r row, isDecider bool) {
 	isButton := isDecider && s.hasSource
-	mark := marks[c.Verdict]
+	mark := verdictMarks[c.Verdict]
 	if c.RuleOff {
-		mark = marks[view.NotReached]
+		mark = verdictMarks[view.NotReached]
 	}
 	class := "test " + mark.class + ui.When(c.Decides, " decides") + ui.When(c.RuleOff, " off")
 	pairs := []string{"class", class, "data-testid", ui.Either(isDecider, "decision-decider", "decision-check")}
@@ -139,9 +139,9 @@ func (s sheet) drawCheck(b *ui.Builder, key string, c view.Check, r row, isDecid
 	case r.statement != "":
 		b.Text(key, key+".statement", "span", r.statement, "class", "whole")
 	case !s.isCompact || c.Decides: // A compact card has no room to label the other values, and without labels they mislead.
-		drawValue(b, key, ".left", r.heads[0], r.left, s.isCompact)
+		drawValue(b, key, ".left", r.headings[0], r.left, s.isCompact)
 		b.Text(key, key+".sign", "span", " "+r.sign+" ", "class", "sign", "translate", "no")
-		drawValue(b, key, ".right", r.heads[1], r.right, s.isCompact)
+		drawValue(b, key, ".right", r.headings[1], r.right, s.isCompact)
 	}
 }
 

@@ -58,7 +58,7 @@ func drawVoters(b *ui.Builder, parent string, t *view.Tally, all downNodes) {
 // voterList is a configuration's voters, and the nodes that use it.
 type voterList struct {
 	voters, outgoing []core.NodeID
-	users            []core.NodeID
+	usedBy           []core.NodeID
 	snapshotOf       core.NodeID // the node whose snapshot has the list, in place of users
 }
 
@@ -75,7 +75,7 @@ func voterLists(f *view.Frame) (list []voterList) {
 		if at < 0 {
 			at, list = len(list), append(list, voterList{voters: n.Membership.Voters, outgoing: n.Membership.Outgoing})
 		}
-		list[at].users = append(list[at].users, n.ID)
+		list[at].usedBy = append(list[at].usedBy, n.ID)
 	}
 	return list
 }
@@ -116,12 +116,12 @@ func sortedIDs(numbers []uint64) (ids []core.NodeID) {
 	return ids
 }
 
-// owners says whose list it is.
-func (o voterList) owners() say.Text {
+// label says whose list it is.
+func (o voterList) label() say.Text {
 	if o.snapshotOf != 0 {
 		return say.Fill("{node}’s snapshot has", o.snapshotOf) // Translators: a list of voters follows.
 	}
-	return say.Count(len(o.users), "{nodes} uses", "{nodes} use", english.List(o.users))
+	return say.Count(len(o.usedBy), "{nodes} uses", "{nodes} use", english.List(o.usedBy))
 }
 
 // drawVoterLists draws the lists of voters, if they are joint or the nodes disagree about them.
@@ -139,7 +139,7 @@ func drawVoterLists(b *ui.Builder, m *app.Model) {
 		b.Text(key, key+".title", "strong", "Lists of voters")
 		for i, o := range all {
 			line := b.Add(key, key+"."+strconv.Itoa(i), "div")
-			b.Text(line, line+".users", "span", o.owners(), "class", "users")
+			b.Text(line, line+".users", "span", o.label(), "class", "users")
 			drawList := func(name string, label say.Text, voters []core.NodeID) {
 				list := b.Add(line, line+name, "span", "class", "list")
 				b.Text(list, list+".label", "span", label)

@@ -13,7 +13,7 @@ import (
 // row is a check in words. It has two values, a statement or a tally.
 type row struct {
 	question, note say.Text
-	heads          [2]say.Text // what the two values are
+	headings       [2]say.Text // what the two values are
 	left, right    value
 	sign           string
 	statement      say.Text
@@ -36,9 +36,9 @@ func entryValue(id core.LogID) value {
 	return value{ui.TermText(id.Term), "entry " + ui.TermClass(id.Term)}
 }
 
-func order[T cmp.Ordered](a, b T) string { return [...]string{"<", "=", ">"}[cmp.Compare(a, b)+1] }
+func orderSign[T cmp.Ordered](a, b T) string { return [...]string{"<", "=", ">"}[cmp.Compare(a, b)+1] }
 
-func equality(a, b core.Term) string { return ui.Either(a == b, "=", "≠") }
+func equalitySign(a, b core.Term) string { return ui.Either(a == b, "=", "≠") }
 
 // describe puts a check into words.
 func describe(d *view.Decision, c view.Check) row {
@@ -73,20 +73,20 @@ func describeMessageCheck(d *view.Decision, c view.Check) row {
 		head = say.Text("response")
 	}
 	compare := func(question, note say.Text, left value, sign string, right value) row {
-		return row{question: question, note: note, heads: [2]say.Text{head, d.Node.String()}, left: left, sign: sign, right: right}
+		return row{question: question, note: note, headings: [2]say.Text{head, d.Node.String()}, left: left, sign: sign, right: right}
 	}
 	compareIndexes := func(question, note say.Text, left, right core.Index) row {
-		return compare(question, note, indexValue(left), order(left, right), indexValue(right))
+		return compare(question, note, indexValue(left), orderSign(left, right), indexValue(right))
 	}
 	switch c.Kind {
 	case view.CheckTerm:
 		enters := l.Term > r.Term && d.Kind != view.DecidePreVote && !d.Ignored
 		note := ui.When(enters, say.Fill("{node} enters term {term}", d.Node, l.Term))
 		question := say.Text(ui.Either(d.Kind == view.DecideNewTerm, "From a later term?", "Term current?"))
-		return compare(question, note, termValue(l.Term), order(l.Term, r.Term), termValue(r.Term))
+		return compare(question, note, termValue(l.Term), orderSign(l.Term, r.Term), termValue(r.Term))
 	case view.CheckLastTerm:
 		note := ui.When(l.Term == r.Term, say.Text("a tie: length decides"))
-		return compare("Candidate’s last term as high?", note, entryValue(l), order(l.Term, r.Term), entryValue(r))
+		return compare("Candidate’s last term as high?", note, entryValue(l), orderSign(l.Term, r.Term), entryValue(r))
 	case view.CheckLength:
 		return compareIndexes("Log long enough?", "", l.Index, r.Index)
 	case view.CheckUncommitted:
@@ -101,13 +101,13 @@ func describeMessageCheck(d *view.Decision, c view.Check) row {
 	case view.CheckMatched:
 		return compareIndexes("Known to match that far?", "", l.Index, r.Index)
 	case view.CheckSnapshotEnd:
-		return compare("Lacks the snapshot’s last entry?", say.Fill("at index {index}", l.Index), entryValue(l), equality(l.Term, r.Term), entryValue(r))
+		return compare("Lacks the snapshot’s last entry?", say.Fill("at index {index}", l.Index), entryValue(l), equalitySign(l.Term, r.Term), entryValue(r))
 	case view.CheckPrevious:
 		if l.Index == 0 {
 			return row{question: "Entry before matches?", statement: "the log starts here"}
 		}
 		note := say.Fill("at index {index}", l.Index)
-		return compare("Entry before matches?", note, entryValue(l), equality(l.Term, r.Term), entryValue(r))
+		return compare("Entry before matches?", note, entryValue(l), equalitySign(l.Term, r.Term), entryValue(r))
 	}
 	switch {
 	case c.Verdict == view.NotReached:
@@ -122,8 +122,8 @@ func describeMessageCheck(d *view.Decision, c view.Check) row {
 // describeLogCheck is for the checks that compare two values of the node's own.
 func describeLogCheck(d *view.Decision, c view.Check) row {
 	l, r, node := c.Left, c.Right, d.Node.String()
-	terms := row{heads: [2]say.Text{"entry", node}, left: entryValue(l), sign: equality(l.Term, r.Term), right: termValue(r.Term)}
-	indexes := row{heads: [2]say.Text{d.Peer.String(), node}, left: indexValue(l.Index), sign: order(l.Index, r.Index), right: indexValue(r.Index)}
+	terms := row{headings: [2]say.Text{"entry", node}, left: entryValue(l), sign: equalitySign(l.Term, r.Term), right: termValue(r.Term)}
+	indexes := row{headings: [2]say.Text{d.Peer.String(), node}, left: indexValue(l.Index), sign: orderSign(l.Index, r.Index), right: indexValue(r.Index)}
 	switch c.Kind {
 	case view.CheckOwnTerm:
 		terms.question = "Entry from the current term?"
@@ -132,19 +132,19 @@ func describeLogCheck(d *view.Decision, c view.Check) row {
 		terms.question, terms.note = "Commit in own term?", say.Fill("at index {index}", l.Index)
 		return terms
 	case view.CheckApplied:
-		indexes.question, indexes.heads[0] = "Applied that far?", "needed"
+		indexes.question, indexes.headings[0] = "Applied that far?", "needed"
 	case view.CheckChangeApplied:
 		if l.Index == 0 {
 			return row{question: "Applied that far?", statement: "no earlier change"}
 		}
-		indexes.question, indexes.heads[0] = "Applied that far?", "needed"
+		indexes.question, indexes.headings[0] = "Applied that far?", "needed"
 		indexes.note = say.Fill("a change may be as late as index {index}", l.Index)
 	case view.CheckBehind:
 		// Translators: heads the index up to which the leader guesses that a follower's log matches.
-		indexes.question, indexes.heads[0] = say.Fill("Is {follower} behind?", d.Peer), "may have"
+		indexes.question, indexes.headings[0] = say.Fill("Is {follower} behind?", d.Peer), "may have"
 	default:
 		indexes.question, indexes.note = "Next entry kept?", say.Fill("{node}’s log starts at {index}", d.Node, r.Index)
-		indexes.heads[0] = "to send" // Translators: heads the index of the next entry that a leader has to send to a follower.
+		indexes.headings[0] = "to send" // Translators: heads the index of the next entry that a leader has to send to a follower.
 	}
 	return indexes
 }
@@ -156,9 +156,9 @@ func describeRepeat(r *view.Repeat) row {
 	}
 	return row{
 		question: "A new request?",
-		heads:    [2]say.Text{"entry", "session"},
+		headings: [2]say.Text{"entry", "session"},
 		left:     request(r.InEntry),
-		sign:     order(r.InEntry, r.InSession),
+		sign:     orderSign(r.InEntry, r.InSession),
 		right:    request(r.InSession),
 	}
 }
