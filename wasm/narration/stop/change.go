@@ -11,49 +11,50 @@ import (
 	"glassraft/core/story"
 )
 
-// Change is one thing that has happened, or has failed to. It is immutable.
+// Change is something worth explaining that has happened, or has failed to happen. It is immutable, and links to all
+// earlier changes of its branch.
 type Change struct {
 	Kind       Kind
-	Again      bool        // the node has done this before, and has got nowhere
+	Again      bool        // the node is repeating an attempt that failed
 	IsRefused  bool        // for Skips: the state machine returned an error
 	isNonVoter bool        // the node has no vote in its own configuration
-	Node       core.NodeID // 0 for what concerns no single node
-	Peer       core.NodeID // the sender of the message that caused it, or the receiver of what it sends
-	Term       core.Term   // that of the message, or else the node's
+	Node       core.NodeID // 0 if the change isn't about a single node
+	Peer       core.NodeID // the sender of the message that caused the change, or the receiver of what Node sends
+	Term       core.Term   // the term of that message, or else Node's term
 	Event      history.EventID
 
-	First, Last core.Index    // the entries that it is about; for a confirmation, Last numbers the read
-	Entry       *raftpb.Entry // the one at Last; nil if it isn't at hand
-	Hint        core.LogID    // for StepsBack: the follower's last entry that may still match, as its refusal names it
+	First, Last core.Index    // the range of entries; for ConfirmsLeader and ConfirmsRead, Last is a read's number
+	Entry       *raftpb.Entry // the entry at Last; nil if it isn't available
+	Hint        core.LogID    // for StepsBack: the follower's hint at its last entry that may still match
 
 	Request core.HandleID
-	Key     string      // of a read
-	Read    int         // the leader's number for a read that it starts
-	Item    *story.Item // nil unless it comes from the story
+	Key     string      // the key that a read asks for
+	Read    int         // for StartsRead: the read's number; a leader numbers the reads of its term from 1
+	Item    *story.Item // nil unless the change comes from the story
 
 	older *Change
 }
 
-// Kind says what a Change is. Every kind must have a place in byRank.
+// Kind says what a Change is. Most names describe what Change.Node does. Every kind must appear in byRank.
 type Kind uint8
 
 const (
-	Aside Kind = iota // the story's consequence of another change
-	IgnoresRule
+	Aside       Kind = iota // a story item that only reports a consequence of another change
+	IgnoresRule             // a Raft rule that is switched off has made its first difference
 	EntersTerm
 	VotesLate // the election is already over
 	RefusesLate
-	IgnoresLate // an election has overtaken the message
-	StoresOwn   // a leader's own copy
-	Handles     // the reader has caused an event that changes nothing worth telling
+	IgnoresLate // ignores a leader's message that an election has made obsolete
+	StoresOwn   // a leader saves entries to its own disk
+	Handles     // an event that the user caused, but that has no other change; see Answer
 	LearnsCommit
 	Applies
-	Skips
-	Reconfigures
-	ConfirmsLeader // for a read
-	Accepts        // the entries are only in memory
+	Skips          // the state machine skips a retried request, or rejects an entry
+	Reconfigures   // applies a membership change
+	ConfirmsLeader // answers a heartbeat that the leader sent for a read
+	Accepts        // a follower has appended entries, so far only in memory
 	Stores
-	Ignores
+	Ignores // ignores a message from an outdated leader, or a MsgTimeoutNow
 	RefusesAppend
 	GetsSnapshot
 	Installs
@@ -64,7 +65,7 @@ const (
 	IgnoresCandidate // it sends no answer
 	RefusesPreVote
 	RefusesVote
-	GetsDuplicate // of a message that the reader has duplicated
+	GetsDuplicate // receives a message that the user duplicated
 	TakesSnapshot
 	Compacts
 	DropsRequest
@@ -73,34 +74,34 @@ const (
 	Appends
 	ConfirmsRead
 	AnswersRead
-	LeavesJoint // a leader applies the entry that ends a joint configuration
-	Answers
-	ReportsFailure
+	LeavesJoint    // a leader applies the entry that ends a joint configuration
+	Answers        // replies to a client's write or membership change
+	ReportsFailure // tells a client that its entry was replaced
 	Commits
-	LacksCopies // of a new leader's empty entry, which has no client whose fate the story would tell
-	Yields      // a candidate has heard of a leader or a later term
-	StepsBack
+	LacksCopies // a new leader's empty entry lacks a majority; the story only reports this for requests
+	Yields      // a candidate becomes the follower of a leader
+	StepsBack   // a leader lowers a follower's Next after a rejection
 	SendsSnapshot
-	WithholdsCommit // a majority has an entry of an earlier term
-	LacksVotes      // all the answers that can come are in
+	WithholdsCommit // a majority has the entry, but it is from an earlier term
+	LacksVotes      // a candidate has no majority, and no more responses are coming
 	Loses
-	Split
+	Split // a split vote
 	AsksForPreVotes
 	Campaigns
-	HearsTooLate // an answer reaches a candidate that has started over
+	HearsTooLate // a vote response reaches a candidate that has already started its next election
 	Finding      // any other item of the story
-	Stuck
+	Stuck        // a request can't make progress
 	StepsDown
 	Wins
-	Begins // the run's first nodes
+	Begins // one of the run's first nodes starts
 	Action // a fault, a repair or a command
-	Broken
+	Broken // a violation, a driver bug or a panic
 	kindCount
 )
 
 // These list the kinds from the least important to the most important.
 var (
-	// minor kinds mostly join the stop of something else.
+	// Minor changes usually become part of a more important change's stop.
 	minor = []Kind{Aside, IgnoresRule, EntersTerm, VotesLate, RefusesLate, IgnoresLate, StoresOwn, Handles}
 	// Changes of these two groups come in waves, which share a stop.
 	waves     = []Kind{LearnsCommit, Applies, Skips, Reconfigures, ConfirmsLeader, Accepts, Stores, Ignores, RefusesAppend, GetsSnapshot, Installs, Overwrites}
@@ -116,20 +117,22 @@ var (
 // Rank says how important a kind is. Of the changes in one stop, the one with the highest rank is the main change.
 func (k Kind) Rank() int { return slices.Index(byRank, k) }
 
-// IsHeadline reports whether a change of this kind deserves a stop of its own. It waits only for what headlineWaits lists.
+// IsHeadline reports whether a change of this kind deserves a stop of its own. headlineWaits lists the few cases in
+// which that stop is delayed.
 func (k Kind) IsHeadline() bool { return slices.Contains(headlines, k) }
 
-// IsBallot reports whether this kind is an answer to a candidate in an open election.
+// IsBallot reports whether this kind is a voter's reaction to a candidate whose election is still open.
 func (k Kind) IsBallot() bool { return slices.Contains(ballots, k) }
 
-// IsAboutLogs reports whether a change of this kind means nothing without the logs.
+// IsAboutLogs reports whether a change of this kind makes no sense to a user who can't see the logs.
 func (k Kind) IsAboutLogs() bool {
 	return slices.Contains([]Kind{
 		StoresOwn, LearnsCommit, Applies, Accepts, Stores, RefusesAppend, Overwrites, Commits, LacksCopies, WithholdsCommit, StepsBack,
 	}, k)
 }
 
-// outranks reports whether a change is more important than an earlier one, which may be nil.
+// outranks reports whether c should replace an earlier change, which may be nil, as the main change. On equal rank the
+// later change wins, but within a wave a non-voter doesn't replace a voter.
 func (c *Change) outranks(earlier *Change) bool {
 	if earlier == nil {
 		return true
@@ -139,10 +142,10 @@ func (c *Change) outranks(earlier *Change) bool {
 	return c.Kind.Rank() >= earlier.Kind.Rank() && !onlyFollows && !hidesVoter
 }
 
-// lookBackMax is the number of changes that Earlier looks back. It bounds the cost of a search.
+// lookBackMax limits the number of changes that Earlier examines, and so bounds the cost of a search.
 const lookBackMax = 1000
 
-// Earlier walks back from c, and returns the first change that matches, or nil. c may be nil.
+// Earlier returns the newest change that matches, starting at c itself, or nil. c may be nil.
 func (c *Change) Earlier(matches func(*Change) bool) *Change {
 	for left := lookBackMax; c != nil && left > 0; c, left = c.older, left-1 {
 		if matches(c) {
@@ -152,7 +155,7 @@ func (c *Change) Earlier(matches func(*Change) bool) *Change {
 	return nil
 }
 
-// backTo walks back from c, and stops before it reaches end.
+// backTo yields c and the changes before it, up to but not including end.
 func (c *Change) backTo(end *Change) iter.Seq[*Change] {
 	return func(yield func(*Change) bool) {
 		for at := c; at != end && yield(at); {

@@ -8,7 +8,8 @@ import (
 
 var errRollBack = errors.New("roll back")
 
-// Rehearse returns the result of do, and always undoes what do has done to the history.
+// Rehearse calls do and returns its result, and then rolls back all of do's changes to the history. It lets callers
+// look ahead.
 func Rehearse[T any](h *history.History, do func() T) (result T) {
 	_ = h.Try(func() error {
 		result = do()

@@ -7,11 +7,11 @@ import (
 	"glassraft/core/history"
 )
 
-// overdueAfter is a little longer than the story lets a request wait before it says so.
+// overdueAfter is a little longer than the time after which the story reports a request as unanswered.
 const overdueAfter = 1100 * core.Millisecond
 
-// IsAtRest reports whether no stop will come by itself. The cluster has run without one since a time, and there is no weather.
-// If it can't tell, it returns false.
+// IsAtRest reports whether there will be no more stops until the user acts. If in doubt, it returns false. The caller
+// must ensure that there has been no stop after the time since, and that no random faults are being injected.
 func IsAtRest(h *history.History, since core.Time) bool {
 	f := fold{state: *stateAt(h, h.At()), cluster: h.Cluster()}
 	isActive := func(c *core.Client) bool { _, is := c.Due(); return is }
@@ -27,10 +27,11 @@ func IsAtRest(h *history.History, since core.Time) bool {
 			return false
 		}
 	}
-	// A message that takes long may still bring news: a heartbeat needs two round trips to lead to a change.
+	// A slow message may still cause a change. A heartbeat needs two round trips to do so, or four one-way trips.
 	return !f.awaitsMessage(core.Never, func(m *core.Message) bool { return 4*(m.Due-m.Sent) > quiet })
 }
 
+// isNodeAtRest reports whether a node will cause no more stops, given that there has been none for the duration quiet.
 func (f *fold) isNodeAtRest(n *core.Node, quiet core.Time) bool {
 	write, apply := n.NextOperations()
 	if write != nil && write.Due < core.Never || apply != nil {
@@ -60,7 +61,8 @@ func (f *fold) isNodeAtRest(n *core.Node, quiet core.Time) bool {
 	return interval+link.LatencyMax-link.LatencyMin < timeout
 }
 
-// hasSteadyLinks reports whether chance can neither lose nor hold up a leader's messages, or the answers to them.
+// hasSteadyLinks reports whether a leader's working links are free of random loss and of delays that could cause a
+// timeout, in both directions.
 func (f *fold) hasSteadyLinks(leader *core.Node) bool {
 	options := leader.Options()
 	slack := core.Time(options.ElectionTick-options.HeartbeatTick) * leader.TickLength()

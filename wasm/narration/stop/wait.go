@@ -10,7 +10,8 @@ import (
 	"glassraft/core/view"
 )
 
-// waits reports whether the main change has something to wait for before its stop. Nothing waits for longer than a round trip.
+// waits reports whether the stop should be delayed, because related changes are about to happen. It waits for one round
+// trip at most. In this file, limit is always the latest time that is still worth waiting for.
 func (f *fold) waits() bool {
 	limit := f.mainSince + f.roundTrip()
 	switch {
@@ -20,7 +21,7 @@ func (f *fold) waits() bool {
 		return f.headlineWaits(limit)
 	case f.mainChange.Kind == IgnoresLate && f.waveWaits(limit):
 		return true
-	case slices.Contains(minor, f.mainChange.Kind): // Whatever comes next will tell it, too.
+	case slices.Contains(minor, f.mainChange.Kind): // It can join the next change's stop.
 		return f.awaitsNode(limit, isWriting) || f.awaitsMessage(limit, f.mayCauseChange)
 	}
 	return f.waveWaits(limit) && f.waveWaits(f.beforeNextDecision(limit))
@@ -30,17 +31,20 @@ func (f *fold) roundTrip() core.Time {
 	return 2 * (f.cluster.UsualLink().LatencyMax + f.cluster.Config().Disk.WriteMax)
 }
 
-// headlineWaits lets a node finish what the headline says, and lets a burst share one stop.
+// headlineWaits is the part of waits for headline kinds. It lets a node finish what the headline says, such as sending
+// an entry that it has appended, and lets a burst of similar changes share one stop.
 func (f *fold) headlineWaits(limit core.Time) bool {
 	s := f.mainChange
 	beforeArrival := f.mainSince + f.cluster.UsualLink().LatencyMin - 1
 	switch s.Kind {
-	case Campaigns, AsksForPreVotes: // Rivals that can't hear of each other in time go together.
+	case Campaigns, AsksForPreVotes: // Candidates that start before they can hear of each other share a stop.
 		return f.awaitsNode(beforeArrival, func(n *core.Node, limit core.Time) bool {
 			isRival := n.State().Role == core.Candidate || n.State().Role == core.PreCandidate
 			return isRival && isWriting(n, limit) || f.timeoutOf(n) <= limit
 		})
-	case Appends, Forwards, StartsRead: // A new request must not hide behind the answer to an earlier one.
+	case Appends, Forwards, StartsRead:
+		// If the node is about to apply entries, don't wait for that: the reply to an earlier request would outrank the
+		// new request.
 		n := f.node(s.Node)
 		if isApplying(n, limit) {
 			return n.Options().AsyncStorageWrites && hasReady(n)
@@ -64,7 +68,8 @@ func (f *fold) headlineWaits(limit core.Time) bool {
 	return false
 }
 
-// waveWaits reports whether another node is about to make a change like the main one, or the node that made it has yet to finish.
+// waveWaits reports whether another node is about to make a change like the main change, or the main change's node has
+// yet to finish.
 func (f *fold) waveWaits(limit core.Time) bool {
 	s := f.mainChange
 	switch s.Kind {
@@ -76,7 +81,8 @@ func (f *fold) waveWaits(limit core.Time) bool {
 		return hasReady(f.node(s.Node)) || f.awaitsMessage(limit, func(m *core.Message) bool {
 			isAnswer := func(c *Change) bool { return c.Kind == s.Kind && c.Node == m.To() && c.Last >= s.Last }
 			asksVoter := m.From() == s.Peer && len(m.Raft.GetContext()) > 0 && hasVote(f.node(s.Peer).Membership(), m.To())
-			answer := f.newest.Earlier(isAnswer) // The next regular heartbeat asks again.
+			// Regular heartbeats repeat the read, so don't wait for a voter that has already answered.
+			answer := f.newest.Earlier(isAnswer)
 			return asksVoter && (answer == nil || answer.Term != s.Term)
 		})
 	case Ignores, IgnoresLate:
@@ -96,13 +102,13 @@ func (f *fold) waveWaits(limit core.Time) bool {
 	return f.awaitsNode(limit, isWriting) || f.awaitsMessage(limit, asksForVote)
 }
 
-// beforeNextDecision returns the last moment before a timer fires, the reader's duplicate arrives or an answer completes a
-// majority, but at most limit.
+// beforeNextDecision returns the last moment before an election timer fires, a message that the user duplicated
+// arrives, or a response completes a majority. It returns limit if that is earlier.
 func (f *fold) beforeNextDecision(limit core.Time) core.Time {
 	for _, n := range f.cluster.Nodes() {
 		limit = min(limit, f.timeoutOf(n)-1)
 	}
-	var first *core.Message // This is asked again after each answer, so only the next one matters.
+	var first *core.Message // This function runs again after each response, so only the next response matters.
 	for _, m := range f.cluster.InFlight() {
 		if f.arrives(m) && f.isUserDuplicate(m) {
 			limit = min(limit, m.Due-1)
@@ -127,7 +133,8 @@ func (f *fold) completesMajority(m *core.Message) bool {
 	return view.Membership(n.Membership()).IsQuorum(func(id core.NodeID) bool { return votes[id] || id == m.From() })
 }
 
-// timeoutOf returns when a node's election timer fires. That is never if a script has let the time pass without it.
+// timeoutOf returns when a node's election timer fires. It returns core.Never if the timer isn't running, or is overdue
+// because a script advanced the time without ticking the node.
 func (f *fold) timeoutOf(n *core.Node) core.Time {
 	if t, runs := n.Timer(); runs && t.Election && t.Due >= f.cluster.Now() {
 		return t.Due
@@ -141,7 +148,7 @@ func (f *fold) awaitsNode(limit core.Time, isBusy func(*core.Node, core.Time) bo
 
 func hasReady(n *core.Node) bool { return !n.Frozen() && n.HasReady() }
 
-// isWriting reports whether a node has a Ready, or a write that is done by a time.
+// isWriting reports whether a node has a Ready to handle, or a disk write that finishes by limit.
 func isWriting(n *core.Node, limit core.Time) bool {
 	write, _ := n.NextOperations()
 	return write != nil && write.Due <= limit || hasReady(n)
@@ -159,7 +166,6 @@ func isApplying(n *core.Node, limit core.Time) bool {
 	return apply != nil && apply.Due <= limit || hasReady(n)
 }
 
-// awaitsMessage reports whether a message that matches reaches its node by a time.
 func (f *fold) awaitsMessage(limit core.Time, matches func(*core.Message) bool) bool {
 	return slices.ContainsFunc(f.cluster.InFlight(), func(m *core.Message) bool { return m.Due <= limit && f.arrives(m) && matches(m) })
 }
@@ -188,7 +194,6 @@ func (f *fold) bringsCommit(m *core.Message) bool {
 	return core.Index(m.Raft.GetCommit()) > f.node(m.To()).State().Commit
 }
 
-// acksUncommitted reports whether a message acknowledges an entry that its leader has yet to commit.
 func (f *fold) acksUncommitted(m *core.Message) bool {
 	isAcknowledgement := m.Raft.GetType() == raftpb.MsgAppResp && !m.Raft.GetReject()
 	return isAcknowledgement && core.Index(m.Raft.GetIndex()) > f.node(m.To()).State().Commit
@@ -203,13 +208,14 @@ func asksForVote(m *core.Message) bool {
 	return m.Raft.GetType() == raftpb.MsgVote || m.Raft.GetType() == raftpb.MsgPreVote
 }
 
-// isPassing reports whether only a new leader's empty entry has moved since the election, and its next step is under way.
+// isPassing computes Stop.IsPassing. It reports whether all that has happened since the election is the replication of
+// the new leader's empty entry, and that replication is about to continue.
 func (f *fold) isPassing() bool {
 	s, steps := f.mainChange, []Kind{StoresOwn, Accepts, Stores, Commits, LearnsCommit, Applies}
 	if !slices.Contains(steps, s.Kind) || slices.ContainsFunc(f.cluster.Nodes(), (*core.Node).DiskHangs) {
 		return false
 	}
-	// news is the latest change that isn't a routine step of this one entry. It must be the win itself.
+	// lastOther is the latest change that isn't a routine step of this one entry. It must be the win itself.
 	lastOther := f.newest.Earlier(func(c *Change) bool {
 		if slices.Contains(steps, c.Kind) {
 			return c.First != s.Last || c.Last != s.Last
@@ -219,7 +225,8 @@ func (f *fold) isPassing() bool {
 	if lastOther == nil || lastOther.Kind != Wins {
 		return false
 	}
-	if f.node(lastOther.Node).State().Commit+1 < s.Last { // It will commit older entries too, which deserves every stop.
+	// The leader will commit older entries too, so no stop is skipped.
+	if f.node(lastOther.Node).State().Commit+1 < s.Last {
 		return false
 	}
 	limit := f.cluster.Now() + f.roundTrip()
