@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/english"
 )
 
-// shortfall says how many voters a node needs, and why it doesn't get them. It returns "" if it does.
+// shortfall says how many voters a node needs, and why it can't get them. It returns "" if it can get them.
 func (f *facts) shortfall(n *view.Node, m view.Membership) say.Text {
 	causes := f.causes(n, voters(m))
 	isCandidate := !leads(n) && f.mayCampaign(n)
@@ -33,7 +33,8 @@ func (f *facts) shortfall(n *view.Node, m view.Membership) say.Text {
 		return say.Fill("{node} needs {majority}, but {causes}.", n.ID, f.majority(m), joinClauses(causes))
 	}
 	text := say.Fill("A leader needs {majority}, but {causes}.", f.majority(m), joinClauses(causes))
-	if isCandidate && f.isCutFromAny(n, voters(m)) { // Otherwise it would seem that the others could do without this node.
+	// Without this sentence, it would seem that the other nodes could elect a leader among themselves.
+	if isCandidate && f.isCutFromAny(n, voters(m)) {
 		return say.Sentences(text, say.Text("No other node can get more votes."))
 	}
 	return text
@@ -55,7 +56,7 @@ func (f *facts) causes(n *view.Node, peers []core.NodeID) (clauses []say.Text) {
 	add(f.withReach(check.PeerPaused, n, peers), "{nodes} is frozen", "{nodes} are frozen")
 	add(f.withReach(check.PeerHanging, n, peers), "the disk of {nodes} hangs", "the disks of {nodes} hang")
 	isUnheard := func(id core.NodeID) bool { return f.reach[id][n.ID] == check.PeerUnreached }
-	movedOn := f.withReach(check.PeerMovedOn, n, peers) // A cut link back matters more than their term.
+	movedOn := f.withReach(check.PeerMovedOn, n, peers) // If their link back to n is cut too, name that instead.
 	add(slices.DeleteFunc(slices.Clone(movedOn), isUnheard), "{nodes} is in a later term", "{nodes} are in a later term")
 	switch unreached := f.withReach(check.PeerUnreached, n, peers); {
 	case len(unreached) > 1 && len(unreached) == len(f.Frame.Nodes)-1:
@@ -79,7 +80,6 @@ func anyOf(nodes []core.NodeID) say.Text {
 	return say.Alternatives(english.Names(nodes))
 }
 
-// describeLearners says which of some nodes are learners, or returns "".
 func (f *facts) describeLearners(nodes []core.NodeID) say.Text {
 	learners := filter(nodes, func(id core.NodeID) bool { return slices.Contains(f.members.Learners, id) })
 	if learners == nil {
@@ -101,7 +101,8 @@ func sentence(clauses []say.Text) say.Text {
 	return say.Fill("{text}.", say.Capitalise(joinClauses(clauses)))
 }
 
-// describeNetwork names the faults that check.ReachOf doesn't know, or returns "".
+// describeNetwork names the faults that check.ReachOf ignores: lossy links and held messages. It returns "" if there
+// are none.
 func (f *facts) describeNetwork() say.Text {
 	var clauses []say.Text
 	if f.isLossy {
@@ -118,7 +119,8 @@ func (f *facts) majority(m view.Membership) say.Text {
 	return f.describeShare(m, func(voters []core.NodeID) int { return len(voters)/2 + 1 })
 }
 
-// describeShare counts some of the voters, in each half of a joint configuration.
+// describeShare returns a text such as "2 of 3", where count computes the first number from the voters. For a joint
+// configuration, it gives both halves.
 func (f *facts) describeShare(m view.Membership, count func(voters []core.NodeID) int) say.Text {
 	of := func(voters []core.NodeID) say.Text { return say.Fill("{count} of {total}", count(voters), len(voters)) }
 	switch {

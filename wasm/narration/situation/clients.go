@@ -10,20 +10,21 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// RequestsMax limits the requests that a situation looks back on.
+// RequestsMax limits the number of recent requests that a situation considers.
 const RequestsMax = 1000
 
-// clientTally counts the simulated clients' requests that have ended since the reader last added clients.
+// clientTally counts the simulated clients' requests that have ended since the user last added clients.
 type clientTally struct {
 	requests, givenUp int
 	writes            []Write // those that were answered
-	timeout           span    // of the clients that gave up
+	timeout           span    // the range of the timeouts of the clients that gave up
 }
 
 func isBusy(c view.Client) bool { return !c.Done }
 
-// tallyClients returns the zero value while a client is busy, or once the reader has sent a request after them. If none has
-// given up, any later action of the reader has that effect.
+// tallyClients returns the tally of the simulated clients, or the zero value if it shouldn't be shown. That is the case
+// while a client is busy, and if the newest request is the user's. If no client gave up, it is also the case after any
+// later action.
 func (f *facts) tallyClients() (t clientTally) {
 	if len(f.Frame.Clients) == 0 || slices.ContainsFunc(f.Frame.Clients, isBusy) {
 		return t
@@ -49,7 +50,7 @@ func (f *facts) tallyClients() (t clientTally) {
 		}
 	}
 	hasActedSince := f.History.Depth(stop.SinceLatestAction(f.History).Action) > requests[0].Event
-	if t.givenUp == 0 && hasActedSince { // They would seem to have survived a later fault.
+	if t.givenUp == 0 && hasActedSince { // The clients would seem to have survived a fault that came after them.
 		return clientTally{}
 	}
 	t.writes = slices.DeleteFunc(slices.Clone(f.Writes), func(w Write) bool { return !isCounted(w.Operation) })
@@ -107,7 +108,8 @@ func (t clientTally) describeGivenUp() say.Text {
 	return say.Sentences(text, say.Fill("Their timeout is {timeout}.", t.timeout.text()))
 }
 
-// failedClients is the row for a healthy cluster whose simulated clients have given up requests. addCosts gives the numbers.
+// failedClients is the row for a healthy cluster whose simulated clients have given up on requests. addCosts adds the
+// numbers.
 func failedClients(f *facts) *Situation {
 	if f.clients.givenUp == 0 {
 		return nil

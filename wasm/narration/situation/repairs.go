@@ -11,11 +11,11 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// A repair only ends faults, so repairs can't go round in a circle.
+// A repair never introduces a fault, so following the suggested repairs can't lead to a loop.
 
 const normalSpeed core.Permille = 1000
 
-// repairs returns the moves that let some peers answer a node.
+// repairs returns the moves that would enable some peers to answer n. Some of the moves may be impossible.
 func (f *facts) repairs(n *view.Node, peers []core.NodeID) []Move {
 	with := func(reach check.Reach) []core.NodeID { return f.withReach(reach, n, filter(peers, f.canReturn)) }
 	moves := []Move{
@@ -31,10 +31,11 @@ func (f *facts) repairs(n *view.Node, peers []core.NodeID) []Move {
 	return moves
 }
 
-// addOtherFaults names the faults that may add to the trouble, as the node that suffers most from them sees them.
+// addOtherFaults adds the faults that may contribute to the problem. It describes them from the viewpoint of the
+// running node that the fewest peers can answer.
 func (f *facts) addOtherFaults(s *Situation) {
 	counted := filter(f.nodes(f.isCountedOn), f.canReturn)
-	peersOf := func(id core.NodeID) []core.NodeID { // A later term is no fault.
+	peersOf := func(id core.NodeID) []core.NodeID { // Being in a later term is not a fault.
 		return filter(counted, func(peer core.NodeID) bool {
 			return !f.answers(f.node(id), peer) && f.reach[id][peer] != check.PeerMovedOn
 		})
@@ -69,7 +70,7 @@ func (f *facts) restart(down []core.NodeID) Move {
 	return forEach(nodes, say.Fill("Restart {node}", names(nodes)), func(id core.NodeID) core.Event { return core.Restart{Node: id} })
 }
 
-// start adds the nodes that a configuration names, but that don't exist.
+// start returns the move that starts the nodes that a configuration lists, but that don't exist yet.
 func (f *facts) start(missing []core.NodeID) Move {
 	if missing == nil {
 		return Move{}
@@ -77,7 +78,7 @@ func (f *facts) start(missing []core.NodeID) Move {
 	return move(say.Fill("Start {nodes}", names(missing)), action.AddNodes(f.History.Cluster(), int(slices.Max(missing))-len(f.Frame.Nodes)))
 }
 
-// heal ends all cuts and losses. The links keep their other settings.
+// heal returns the move that ends all partitions and random losses. The links keep their other settings.
 func (f *facts) heal() Move {
 	m := Move{Label: "Heal the network"}
 	if slices.ContainsFunc(f.Frame.Links, func(l view.Link) bool { return l.Cut }) {
@@ -93,7 +94,7 @@ func (f *facts) changeLinks(change func(*core.Link)) (events []core.Event) {
 	change(&usual)
 	for i, e := range f.links {
 		was := e.Link
-		if i > 0 && usual != f.links[0].Link { // Setting the usual link has reset the others.
+		if i > 0 && usual != f.links[0].Link { // Changing the default settings has also reset this link to them.
 			was = usual
 		}
 		change(&e.Link)
@@ -114,7 +115,8 @@ func (f *facts) release() Move {
 	return m
 }
 
-// remove takes out a member that is gone. A joint configuration has to end first.
+// remove returns the move that removes a member. If the configuration is joint, it returns the move that leaves the
+// joint configuration, which has to come first.
 func (f *facts) remove(id core.NodeID) Move {
 	if len(f.members.Outgoing) > 0 {
 		return move("Finish the change", core.ProposeConfChange{Node: f.leader.ID})

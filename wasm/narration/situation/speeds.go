@@ -10,7 +10,8 @@ import (
 	"glassraft/core/view"
 )
 
-// writeTime covers how long the disks of some nodes take for a write that begins now. Synchronous writes take no time.
+// writeTime returns the range of times that the disks of some nodes take for a write that begins now. Synchronous
+// writes take no time.
 func (f *facts) writeTime(nodes ...core.NodeID) span {
 	disk, all := f.History.Config().Disk, span{least: core.Never}
 	for _, id := range nodes {
@@ -31,7 +32,8 @@ func isDiskSlow(n *view.Node) bool {
 	return n.Async && 0 < n.DiskSpeed && n.DiskSpeed < normalSpeed-tolerance
 }
 
-// addSpeeds names the clocks that are clearly off and the disks that are slow, or that were.
+// addSpeeds names the clocks that are clearly too fast or too slow, the slow disks, and any backlog from a disk that
+// was slow.
 func (f *facts) addSpeeds(s *Situation) {
 	var clauses []say.Text
 	reset, slowDisks := Move{Label: "Reset the speeds"}, map[core.Permille][]core.NodeID{}

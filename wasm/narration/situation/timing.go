@@ -13,7 +13,6 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// span is a range of durations.
 type span struct{ least, most core.Time }
 
 func (s span) text() say.Text {
@@ -40,15 +39,17 @@ func (f *facts) timeoutOf(id core.NodeID) span {
 }
 
 func (f *facts) latency(from, to core.NodeID) span {
-	link, _, _ := f.History.Cluster().Link(core.LinkID{From: from, To: to}) // A node's way to itself takes no time.
+	// A node has no link to itself, so that latency is 0.
+	link, _, _ := f.History.Cluster().Link(core.LinkID{From: from, To: to})
 	if f.node(from).Far != f.node(to).Far {
 		return span{link.LatencyMin + core.FarDelay, link.LatencyMax + core.FarDelay}
 	}
 	return span{link.LatencyMin, link.LatencyMax}
 }
 
-// addSlowPath adds a sentence about the way between a node and its peers, with the repairs. If the way leads to the other data centre,
-// and its links alone are fast enough, bringing the far nodes back comes first.
+// addSlowPath adds text, which is about the slow network between a node and its peers, and the repairs. If some peers
+// are in the other data centre, and only the distance makes the links too slow, the first repair brings the far nodes
+// back.
 func (f *facts) addSlowPath(s *Situation, text say.Text, id core.NodeID, peers ...core.NodeID) {
 	s.add(text)
 	across := filter(peers, func(peer core.NodeID) bool { return f.node(peer).Far != f.node(id).Far })
@@ -64,7 +65,7 @@ func (f *facts) addSlowPath(s *Situation, text say.Text, id core.NodeID, peers .
 	s.lesson, s.isTooSlow = lesson("random-timeouts", "Timeouts"), true
 }
 
-// roundTrip covers the round trips between a node and each of its peers.
+// roundTrip returns the range of the round-trip times between a node and some peers.
 func (f *facts) roundTrip(id core.NodeID, peers ...core.NodeID) span {
 	all := span{least: core.Never}
 	for _, peer := range peers {
@@ -74,13 +75,15 @@ func (f *facts) roundTrip(id core.NodeID, peers ...core.NodeID) span {
 	return all
 }
 
-// isTooSlow reports whether a peer's answer, or the node's own vote, can take longer than its shortest election timeout.
+// isTooSlow reports whether a peer's response can take longer than n's shortest election timeout. If peer is n, the
+// response is n's own vote, which has to be saved.
 func (f *facts) isTooSlow(n *view.Node, peer core.NodeID) bool {
 	isInTouch := f.answers(n, peer) || f.reach[n.ID][peer] == check.PeerMovedOn
 	return isInTouch && f.roundTrip(n.ID, peer).most+f.writeTime(peer).most >= f.timeoutOf(n.ID).least
 }
 
-// isTooEarlyToJudge reports whether the election timeout is so long that hardly an election can have ended since the reader last acted.
+// isTooEarlyToJudge reports whether n's election timeout is so long that there has hardly been time for an election
+// since the user last acted.
 func (f *facts) isTooEarlyToJudge(n *view.Node) bool {
 	elapsed := f.Frame.Now - f.History.Time(stop.SinceLatestAction(f.History).Action)
 	isSlow := func(id core.NodeID) bool { return f.isTooSlow(n, id) }
@@ -89,7 +92,8 @@ func (f *facts) isTooEarlyToJudge(n *view.Node) bool {
 	return isLong && f.Occasion != Quiet && elapsed < 2*timeout && filter(voters(n.Membership), isSlow) == nil
 }
 
-// addTiming gives the numbers if clocks, disks or links may keep a node from hearing a majority in time.
+// addTiming adds the relevant times and speeds if clocks, disks or links may keep a node from hearing from a majority
+// in time.
 func (f *facts) addTiming(s *Situation, n *view.Node) {
 	isInTime := func(id core.NodeID) bool { return f.answers(n, id) && !f.isTooSlow(n, id) }
 	if !n.Membership.IsQuorum(isInTime) {
@@ -99,7 +103,8 @@ func (f *facts) addTiming(s *Situation, n *view.Node) {
 	f.addSpeeds(s)
 }
 
-// addRoundTrips gives a node's round trips to some peers, if they may exceed its election timeout.
+// addRoundTrips adds a node's round-trip times to some peers, if their responses may take longer than its election
+// timeout.
 func (f *facts) addRoundTrips(s *Situation, n *view.Node, peers []core.NodeID) {
 	slow := filter(peers, func(id core.NodeID) bool { return id != n.ID && f.isTooSlow(n, id) })
 	if slow == nil {
@@ -119,7 +124,7 @@ func (f *facts) addRoundTrips(s *Situation, n *view.Node, peers []core.NodeID) {
 		s.mentionsWriteTime = true
 	}
 	hasSlowDisk := slices.ContainsFunc(slow, func(id core.NodeID) bool { return isDiskSlow(f.node(id)) })
-	if hasSlowDisk && write.most > trip.most { // addSpeeds has the repair.
+	if hasSlowDisk && write.most > trip.most { // addSpeeds offers the repair.
 		s.add(text)
 		s.isTooSlow = true
 		return
@@ -127,12 +132,13 @@ func (f *facts) addRoundTrips(s *Situation, n *view.Node, peers []core.NodeID) {
 	f.addSlowPath(s, text, n.ID, slow...)
 }
 
-// hasCampaigned reports whether a node is asking for votes, or has done so since the reader last acted.
+// hasCampaigned reports whether any node is asking for votes, or has done so since the user last acted.
 func (f *facts) hasCampaigned() bool {
 	return f.nodes(campaigns) != nil || len(f.changesSince(stop.SinceLatestAction(f.History).Action, stop.Campaigns, stop.AsksForPreVotes)) > 0
 }
 
-// addTimeout gives a candidate's timeout if that varies too little, or if nothing else explains the wait.
+// addTimeout adds a candidate's election timeout, if its range is so narrow that split votes are likely, or if nothing
+// else explains why there is no leader.
 func (f *facts) addTimeout(s *Situation, n *view.Node) {
 	timeout := f.timeoutOf(n.ID)
 	isNarrow := timeout.most-timeout.least < f.links[0].Link.LatencyMin
@@ -148,7 +154,8 @@ func (f *facts) hasSameTimeouts() bool {
 	return f.nodes(func(n *view.Node) bool { return f.timeoutOf(n.ID) != f.timeoutOf(1) }) == nil
 }
 
-// addLateHeartbeats gives the numbers if a leader's heartbeats can be further apart than a follower waits.
+// addLateHeartbeats adds the relevant times if the gap between a leader's heartbeats can exceed a follower's election
+// timeout.
 func (f *facts) addLateHeartbeats(s *Situation, leader, follower core.NodeID) {
 	interval, latency, timeout := f.ticks(leader, f.options(leader).HeartbeatTick), f.latency(leader, follower), f.timeoutOf(follower)
 	if max(interval+latency.most-latency.least, latency.most) >= timeout.least {
@@ -157,7 +164,8 @@ func (f *facts) addLateHeartbeats(s *Situation, leader, follower core.NodeID) {
 	}
 }
 
-// fasterLinks gives slow links the default latency, or less if the timeouts are shorter than the default ones.
+// fasterLinks returns the move that gives slow links the default latency, or less if the timeouts are shorter than the
+// default ones.
 func (f *facts) fasterLinks() Move {
 	const flightsPerSlack = 5 // as in the default configuration: 20 ms, and 100 ms between a heartbeat and the shortest timeout
 	most := core.Defaults().Link.LatencyMax
@@ -172,8 +180,9 @@ func (f *facts) fasterLinks() Move {
 	})}
 }
 
-// longerTimeouts returns an operator's cure for elections that fail because links or disks are slow, and a sentence about it. The
-// sentence is "" in any other situation. Members that are down restart too, because one short timeout would spoil the next election.
+// longerTimeouts returns a sentence and a move that restarts the members with longer election timeouts, as an operator
+// would if elections fail because of slow links or disks. In any other situation, the sentence is "". Members that are
+// down restart too, because a single short timeout would disrupt the next election.
 func (f *facts) longerTimeouts(s *Situation) (say.Text, Move) {
 	const (
 		answersPerTimeout = 3  // A vote may queue behind another write, and then the winner's first heartbeat must arrive.
@@ -191,7 +200,8 @@ func (f *facts) longerTimeouts(s *Situation) (say.Text, Move) {
 	}
 	least += roundTo - least%roundTo
 	var changes core.OptionChanges
-	_ = changes.SetOption("election-tick", strconv.Itoa(least)) // Both are numbers. isPossible checks their range.
+	// Parsing a number can't fail here, and isPossible checks the range.
+	_ = changes.SetOption("election-tick", strconv.Itoa(least))
 	_ = changes.SetOption("election-tick-top", strconv.Itoa(2*least))
 	m := Move{Label: "Use longer timeouts"}
 	for _, id := range nodes {
