@@ -8,7 +8,7 @@ import (
 	"glassraft/core/view"
 )
 
-// Cell is an entry that a decision compared or counted.
+// Cell identifies a log entry that the log view highlights, such as one that a decision compared or counted.
 type Cell struct {
 	Node    core.NodeID
 	Index   core.Index
@@ -16,7 +16,8 @@ type Cell struct {
 	IsEnd   bool     // the caption says where the log ends
 }
 
-// Cells returns the entries of a decision's deciding check that the logs of a frame still hold. d may be nil.
+// Cells returns the entries that a decision's deciding check looked at, if the frame's logs still have them. d may be
+// nil.
 func Cells(d *view.Decision, f *view.Frame) (cells []Cell) {
 	if d == nil {
 		return nil
@@ -68,7 +69,7 @@ func Cells(d *view.Decision, f *view.Frame) (cells []Cell) {
 	return cells
 }
 
-// Counted returns the nodes that count in any of a decision's tallies, by id.
+// Counted returns the nodes that are counted in any of a decision's tallies, sorted by ID.
 func Counted(d *view.Decision) (nodes []core.NodeID) {
 	for _, c := range d.Checks {
 		if c.Tally != nil {

@@ -13,7 +13,7 @@ type Phrase struct {
 	one, many  say.Text // the templates for a single node and for several; many is "" if one serves both
 	values     []any    // must be comparable
 	namesNodes bool     // the list of nodes comes before the values
-	text       string   // a finished text, in the place of a template
+	text       string   // the complete text, if there is no template
 }
 
 // NewPhrase returns a phrase whose first value is the list of nodes. one is for a single node, and many for several.
@@ -40,10 +40,11 @@ func (p *Phrase) equals(o *Phrase) bool {
 	return p.one == o.one && p.text == o.text && slices.Equal(p.values, o.values)
 }
 
-// Title says what came of a decision.
+// Title returns the title of a decision's card, which gives the outcome, such as "S2 votes for S1".
 func Title(d *view.Decision) say.Text { return PhraseOf(d).Say(1, d.Node.String()) }
 
-// PhraseOf puts a decision into words, for its card and for the list of moves, which names all nodes that decided the same.
+// PhraseOf returns the phrase for a decision's outcome. It is used for the card, and for a challenge's list of moves,
+// which names all nodes that decided alike in one line.
 func PhraseOf(d *view.Decision) *Phrase {
 	decider := d.Decider()
 	switch {
@@ -51,7 +52,8 @@ func PhraseOf(d *view.Decision) *Phrase {
 		return NewPhrase("{nodes} ignores {sender}’s message", "{nodes} ignore {sender}’s message", d.Peer)
 	case decider.Kind == view.CheckTerm && d.Outcome == view.Failed:
 		return NewPhrase("{nodes} rejects {sender}’s message", "{nodes} reject {sender}’s message", d.Peer)
-	case decider.Kind == view.CheckMatched: // It can't know that its own entry is the committed one.
+	case decider.Kind == view.CheckMatched:
+		// The node can't know whether its own entry is the one that the leader committed.
 		return commitPhrase(view.Passed, d.Committed)
 	case decider.Kind == view.CheckLeaderCommit:
 		return LearnsCommit(d.Committed)
@@ -75,7 +77,7 @@ func PhraseOf(d *view.Decision) *Phrase {
 	return rolePhrase(d)
 }
 
-// These phrases also come about without a decision.
+// The following phrases are exported because callers also need them for events without a decision.
 
 // LearnsCommit says that a follower's commit index has advanced.
 func LearnsCommit(index core.Index) *Phrase {
@@ -132,7 +134,7 @@ func appends(n int) *Phrase {
 
 func appendPhrase(d *view.Decision) *Phrase {
 	switch {
-	case d.Decider().Kind == view.CheckUncommitted: // It only reports its own commit index.
+	case d.Decider().Kind == view.CheckUncommitted: // The follower only replies with its own commit index.
 		return NewPhrase("{nodes} ignores {sender}’s append request", "{nodes} ignore {sender}’s append request", d.Peer)
 	case d.Outcome == view.Failed:
 		return NewPhrase("{nodes} refuses {sender}’s append request", "{nodes} refuse {sender}’s append request", d.Peer)
@@ -166,7 +168,7 @@ func requestPhrase(d *view.Decision) *Phrase {
 		return NewPhrase("{nodes} starts the membership change", "{nodes} start the membership change")
 	case d.Kind == view.DecideChange:
 		return NewPhrase("{nodes} refuses the membership change", "{nodes} refuse the membership change")
-	case d.Message != nil: // Nobody tells the client.
+	case d.Message != nil: // The request was forwarded, so the client isn't told.
 		return NewPhrase("{nodes} drops the forwarded request", "{nodes} drop the forwarded request")
 	}
 	return NewPhrase("{nodes} refuses the request", "{nodes} refuse the request")

@@ -9,9 +9,10 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// This file gives the paper's rule wherever the library has another one; see docs/differences.md.
+// This file supplies the Raft paper's rule wherever etcd/raft behaves differently; see docs/differences.md.
 
-// PaperRule returns the paper's rule if the library made a decision by another one, and otherwise "". d may be nil.
+// PaperRule returns the Raft paper's rule if etcd/raft made a decision by a different rule, and otherwise "". d may be
+// nil.
 func PaperRule(d *view.Decision) say.Text {
 	if d == nil || d.Decider().RuleOff {
 		return ""

@@ -14,7 +14,7 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// headline says what some nodes did, which is the same for all of them.
+// headline returns the headline for a group of acts, which must all have the same phrase.
 func (t *teller) headline(group []*act) say.Text {
 	nodes := nodesOf(group)
 	text := t.phrase(group[0]).Say(len(nodes), t.subject(nodes))
@@ -25,19 +25,20 @@ func (t *teller) headline(group []*act) say.Text {
 	return say.Fill("{event} again", text)
 }
 
-// extend adds what some other nodes did to a headline.
+// extend appends a clause about another group to a headline.
 func (t *teller) extend(headline say.Text, group []*act) say.Text {
 	nodes := nodesOf(group)
 	return say.Fill("{first}; {second}", headline, t.phrase(group[0]).Say(len(nodes), names(nodes)))
 }
 
-// fixed returns a phrase that reads the same for any nodes.
+// fixed returns a phrase that has a single template, to which Say adds no list of nodes.
 func fixed(template say.Text, values ...any) *Phrase { return &Phrase{one: template, values: values} }
 
 // Finished returns a phrase whose text is already complete.
 func Finished(text string) *Phrase { return &Phrase{text: text} }
 
-// phrase returns the phrase for an act. It must do without the act's cause, which only the main change has.
+// phrase returns the phrase for an act's headline. It must work without the act's cause, which is set only for some
+// acts.
 func (t *teller) phrase(a *act) *Phrase {
 	for _, describe := range [...]func(*act) *Phrase{t.electionPhrase, t.logPhrase, t.requestPhrase} {
 		if phrase := describe(a); phrase != nil {
@@ -47,13 +48,14 @@ func (t *teller) phrase(a *act) *Phrase {
 	if a.Item == nil {
 		return t.handlingPhrase(a)
 	}
-	if a.Item.VoteChanged { // The name of its property, Monotonic Term, suggests that a term went back.
+	// The story names the violated property, Monotonic Term, which would wrongly suggest that a term decreased.
+	if a.Item.VoteChanged {
 		return fixed("A node has changed its vote")
 	}
 	return Finished(cmp.Or(t.ownCrashOrRestart(a), a.Item.Last.Text, a.Item.Text))
 }
 
-// handlingPhrase tells an event that has a stop only because the reader has caused it.
+// handlingPhrase describes an event that has a stop only because the user caused it.
 func (t *teller) handlingPhrase(a *act) *Phrase {
 	switch mark := t.history.Mark(a.Event); {
 	case mark.Lost:
@@ -72,7 +74,7 @@ func (t *teller) handlingPhrase(a *act) *Phrase {
 	return fixed("{node} carries on", a.Node)
 }
 
-// isLateAppend reports whether a decision, which may be nil, is about a request that has only entries that the node holds.
+// isLateAppend reports whether a decision, which may be nil, is about a MsgApp whose entries the node already has.
 func isLateAppend(d *view.Decision) bool {
 	if d == nil || d.Kind != view.DecideAppend || d.Message.Entries == 0 {
 		return false
@@ -83,7 +85,8 @@ func isLateAppend(d *view.Decision) bool {
 	return d.Outcome == view.Passed && d.Appended+d.Deleted == 0
 }
 
-// ownCrashOrRestart tells a crash or a restart that the story lumps together with those of earlier stops. For any other act, it returns "".
+// ownCrashOrRestart returns a headline for just this stop's crash or restart, if the story has merged it with those of
+// earlier stops into one item. For any other act, it returns "".
 func (t *teller) ownCrashOrRestart(a *act) say.Text {
 	beganEarlier := t.stop.Previous != nil && a.Item.Event <= t.history.Depth(t.stop.Previous.Event)
 	if a.Kind != stop.Action || a.count > 1 || !beganEarlier {
@@ -260,14 +263,14 @@ func (t *teller) readPhrase(a *act) *Phrase {
 	return fixed("{node} answers the read of {key}", a.Node, userText(a.Key))
 }
 
-// isSkipped reports whether the request that an act answers had no effect this time.
+// isSkipped reports whether the state machine skipped the request that an act answers.
 func (t *teller) isSkipped(a *act) bool {
 	skip := t.find(stop.Skips, a.Node)
 	return skip != nil && skip.Last == a.Last
 }
 
-// original returns the change that applied a skipped request at an earlier index, or nil. A session also skips requests that
-// are not duplicates: those that come after a higher number, or that reuse a number.
+// original returns the change that applied a skipped request at an earlier index, or nil. Not every skipped request is
+// a duplicate: a client session also skips one that arrives after a higher sequence number, or that reuses a number.
 func (a *act) original() *stop.Change {
 	if a.IsRefused {
 		return nil
@@ -282,7 +285,7 @@ func (t *teller) hasSent(a *act) bool {
 	return slices.ContainsFunc(t.frame.Messages, func(m view.Message) bool { return m.From == a.Node && carries(&m, a.Last) })
 }
 
-// nextIndex returns the index that a leader tries next after it has stepped back.
+// nextIndex returns the follower's Next after a StepsBack act.
 func (a *act) nextIndex() core.Index {
 	return ProgressOf(&a.moment.After.Nodes[a.Node-1], a.Peer).Next
 }

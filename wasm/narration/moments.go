@@ -17,9 +17,9 @@ type Moment struct {
 	Before, After *view.Frame
 
 	id          history.EventID
-	fingerprint core.Fingerprint // A rollback gives the id to another event.
+	fingerprint core.Fingerprint // detects that a rollback has reused id for another event
 
-	reaches map[core.NodeID]map[core.NodeID]check.Reach // after the event, if it is a stop
+	reaches map[core.NodeID]map[core.NodeID]check.Reach // Reaches after the event, if it is a stop
 }
 
 // Decide returns the decision in the event, or nil.
@@ -34,14 +34,14 @@ func (m *Moment) message() *view.Message {
 	return nil
 }
 
-// Moments caches the latest moments of one history, so that a run that goes forward is told without a replay. The zero value is
-// ready to use.
+// Moments caches the latest moments of one history, so that the stops of a run that moves forward can be described
+// without replaying events. The zero value is ready to use.
 type Moments struct {
 	ring [128]*Moment
 	next int
 }
 
-// Add keeps the current event of a history, given the frames around it.
+// Add caches and returns the moment of a history's current event, given the frames before and after it.
 func (c *Moments) Add(h *history.History, before, after *view.Frame) *Moment {
 	at := h.At()
 	m := &Moment{h.Event(at), slices.Clone(h.Effects()), before, after, at, h.Fingerprint(at), nil}
@@ -55,7 +55,7 @@ func (c *Moments) Add(h *history.History, before, after *view.Frame) *Moment {
 // load returns the moments of some events of the branch. It may move the history, and then moves it back.
 func (c *Moments) load(h *history.History, events ...history.EventID) (map[history.EventID]*Moment, error) {
 	home, loaded := h.At(), map[history.EventID]*Moment{}
-	var frame *view.Frame // New frames share what they can with it.
+	var frame *view.Frame // Each new frame reuses the unchanged parts of this one.
 	for _, m := range c.ring {
 		if m == nil {
 			break
@@ -65,7 +65,7 @@ func (c *Moments) load(h *history.History, events ...history.EventID) (map[histo
 			loaded[m.id] = m
 		}
 	}
-	for _, id := range slices.Sorted(slices.Values(events)) { // Along a branch, the ids rise.
+	for _, id := range slices.Sorted(slices.Values(events)) { // Event IDs increase along a branch.
 		if loaded[id] != nil {
 			continue
 		}

@@ -15,7 +15,6 @@ type Progress struct {
 	NextWas  core.Index  // that follower's Next before the leader stepped back; otherwise 0
 }
 
-// progressOf returns the Progress of a group of acts, of which the first is the main change.
 func (t *teller) progressOf(group []*act) (p Progress) {
 	switch a := group[0]; a.Kind {
 	case stop.Appends, stop.StoresOwn, stop.Commits, stop.WithholdsCommit, stop.TakesSnapshot, stop.Compacts:

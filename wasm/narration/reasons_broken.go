@@ -9,7 +9,8 @@ import (
 	"glassraft/core/story"
 )
 
-// violationTexts says for each property what it means to break it. The checker's own reason is exact, but names entries by codes.
+// violationTexts says in plain words what a violation of each property means. The checker's own reason is exact, but
+// names entries by codes.
 var violationTexts = map[check.Property]say.Text{
 	check.LeaderAppendOnly:   "A leader has replaced an entry in its own log.",
 	check.LogMatching:        "Entries with the same index and term differ, or come after different entries.",
@@ -21,7 +22,8 @@ var violationTexts = map[check.Property]say.Text{
 
 func (a *act) isViolation() bool { return a.Item != nil && a.Item.Last.Kind == story.KindViolation }
 
-// panicReason explains the panics that a faulty disk or driver causes. The library reports their numbers only in its message.
+// panicReason explains the panics that a faulty disk or driver causes in etcd/raft. It has to parse the indexes out of
+// the panic message, because they are reported nowhere else.
 func panicReason(message string) *Phrase {
 	matches := func(format string, values ...any) bool {
 		_, err := fmt.Sscanf(message, format, values...)

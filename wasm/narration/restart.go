@@ -8,8 +8,8 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// WithRestartDetails returns the description of a restart with a sentence that says what has come back from the disk. It returns any other
-// description unchanged.
+// WithRestartDetails returns a copy of the description. If it is about a restart, the copy's sentence says what the
+// node has read from its disk.
 func (d Description) WithRestartDetails(h *history.History) *Description {
 	fx, isRestart := d.Moment.Effects.First(core.KindNodeRestarted).(core.NodeRestarted)
 	if !isRestart || d.Event != d.Stop.MainChange.Event {

@@ -13,7 +13,8 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// timing returns a sentence with the milliseconds that decided, or "" unless a stop is about a timeout or a lease.
+// timing returns a sentence that gives the relevant times in milliseconds if the stop is about a timeout or a lease,
+// and otherwise "".
 func (t *teller) timing(group []*act) say.Text {
 	if group[0].hasTimedOut() {
 		return describeTimeouts(group)
@@ -43,7 +44,8 @@ func (a *act) hasTimedOut() bool {
 
 func hasElectionTimer(n *view.Node) bool { return n.Timer != nil && n.Timer.Election }
 
-// describeTimeouts gives each node's timeout, and a single node's head start.
+// describeTimeouts states each node's election timeout. For a single node, it may add how soon the next node would have
+// timed out.
 func describeTimeouts(group []*act) say.Text {
 	var timeouts []say.Text
 	byNode := func(a, b *act) int { return cmp.Compare(a.Node, b.Node) }
@@ -64,7 +66,7 @@ func describeTimeouts(group []*act) say.Text {
 	for i := range frame.Nodes {
 		n := &frame.Nodes[i]
 		hasAskedFirst := n.Role == core.PreCandidate.String() || n.Role == core.Candidate.String() && n.Term >= a.Term
-		if n.ID != a.Node && hasAskedFirst { // There is no head start.
+		if n.ID != a.Node && hasAskedFirst { // Another node is already campaigning.
 			next = nil
 			break
 		}
@@ -84,7 +86,8 @@ func (t *teller) describeFollowersLease(a *act, c view.Check) say.Text {
 	n := &a.moment.Before.Nodes[a.decision.Node-1]
 	isLeader := func(senders []core.NodeID) bool { return slices.Contains(senders, c.Holder) }
 	silence, hasHeard := t.silence(a, n, isLeader, raftpb.MsgHeartbeat, raftpb.MsgApp, raftpb.MsgSnap)
-	explains := (silence >= n.Lease()) == (c.Verdict == view.Passed) // It doesn't if the node was frozen, or its clock has changed speed.
+	// The elapsed time can contradict the verdict if the node was frozen, or its clock changed speed.
+	explains := (silence >= n.Lease()) == (c.Verdict == view.Passed)
 	if !hasHeard || !explains {
 		return ""
 	}
@@ -103,8 +106,8 @@ func (t *teller) describeLeadersLease(a *act) say.Text {
 	return say.Fill("{leader} last heard from a majority {time} ms ago, and checks every {lease} ms.", n.ID, millis(silence), millis(n.Lease()))
 }
 
-// silence returns the time from when a node last heard from enough senders until an act. Only messages of these types and of its
-// term count. It returns false if there are too few.
+// silence returns how long before an act a node last heard from enough senders. It only counts messages of the given
+// types and of the node's term. It returns false if the node never heard from enough senders.
 func (t *teller) silence(a *act, n *view.Node, areEnough func([]core.NodeID) bool, types ...raftpb.MessageType) (core.Time, bool) {
 	h := t.history
 	var senders []core.NodeID
