@@ -13,7 +13,7 @@ import (
 
 // This file finds the decision that a lesson asks for with the command "card".
 
-// topics has the word of script.Card for each kind of decision.
+// topics maps each kind of decision to its keyword in the "card" command (see script.Card).
 var topics = map[view.DecisionKind]string{
 	view.DecideVote:            "vote",
 	view.DecidePreVote:         "pre-vote",
@@ -39,7 +39,8 @@ func (s Scope) isAsked(d decided) bool {
 	return s.Topic == "" || topics[d.Kind] == s.Topic || s.asksForFollowersCommit(d)
 }
 
-// isBest reports whether a lesson asks for a decision, and no older one can be better.
+// isBest reports whether a decision is of the asked kind and can end the search. A routine decision, such as accepting
+// a heartbeat, is usually only a fallback.
 func (s Scope) isBest(d decided) bool {
 	return s.isAsked(d) && !d.Routine || s.asksForFollowersCommit(d)
 }
@@ -48,11 +49,12 @@ func (s Scope) asksForFollowersCommit(d decided) bool {
 	return s.Topic == topics[view.DecideCommit] && d.Committed > 0
 }
 
-// batchSize is the number of events that are replayed before the search looks whether it has a card.
+// batchSize is the number of events that findAsked replays at a time.
 const batchSize = 100
 
-// findAsked returns the decision that a scope asks for, or the zero value, and leaves the history anywhere. It searches further and
-// further back, so that heartbeats can't push the card out of sight. frame is the one at the scope's end.
+// findAsked returns the decision that a scope asks for, or the zero value. It searches backwards in batches, to the
+// start of the run if necessary, so that any number of heartbeats may follow the decision. frame is the frame at the
+// scope's end. findAsked moves the history, and doesn't move it back.
 func findAsked(h *history.History, scope Scope, frame *view.Frame) (routine decided, err error) {
 	for end := scope.To; end != history.Start; {
 		var events []history.EventID
@@ -79,7 +81,8 @@ func findAsked(h *history.History, scope Scope, frame *view.Frame) (routine deci
 	return routine, nil
 }
 
-// withDecider returns a copy of a decision that points out the check with a number. Without such a check, it returns d.
+// withDecider returns a copy of a decision in which the check with a number, counted from 1, is marked as the deciding
+// one. If there is no such check, it returns d.
 func withDecider(d *view.Decision, number int) *view.Decision {
 	if d == nil || number < 1 || number > len(d.Checks) {
 		return d
@@ -92,7 +95,6 @@ func withDecider(d *view.Decision, number int) *view.Decision {
 	return &pointed
 }
 
-// replay returns the decisions of some events.
 func replay(h *history.History, events []history.EventID, frame *view.Frame) (list []decided, err error) {
 	for _, id := range events {
 		before, err := session.FrameBefore(h, id, frame)
@@ -107,7 +109,8 @@ func replay(h *history.History, events []history.EventID, frame *view.Frame) (li
 	return list, nil
 }
 
-// mayDecide reports whether an event is worth two frames. Most events of a step are ticks, heartbeats and the work of followers.
+// mayDecide reports whether an event may have the asked decision. It saves capturing two frames for each of the many
+// ticks, heartbeats and followers' writes.
 func mayDecide(h *history.History, id history.EventID, scope Scope) bool {
 	mark := h.Mark(id)
 	wants := func(kind view.DecisionKind) bool { return scope.Topic == "" || scope.Topic == topics[kind] }

@@ -13,8 +13,8 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// This file finds the card of a stop, and the counts that the picture draws as bands. A band and its card are the same value, so
-// they can't disagree.
+// This file finds the card of a stop, and the counts that the picture draws as bands. A band and its card are drawn
+// from the same view.Decision, so they can't disagree.
 
 // counts holds the bands and the description's card, for one frame.
 type counts struct {
@@ -34,7 +34,8 @@ type countsBasis struct {
 	isFast      bool
 }
 
-// cachedCount caches the last decided count of the newer of two leaders.
+// cachedCount caches the count of the newest leader's last win or commit, which is drawn while there is a second
+// leader.
 type cachedCount struct {
 	fingerprint core.Fingerprint
 	count       *view.Decision
@@ -43,7 +44,7 @@ type cachedCount struct {
 // Description returns the description that the left column shows, or nil.
 func (m *Model) Description() *narration.Description { return m.session.Description() }
 
-// Marks returns what the description points at, while the picture stands at its stop. Otherwise it returns nil.
+// Marks returns the description's marks while the run is at the description's stop. Otherwise it returns nil.
 func (m *Model) Marks() *narration.Marks {
 	if !m.session.IsAtStop() {
 		return nil
@@ -53,7 +54,7 @@ func (m *Model) Marks() *narration.Marks {
 
 // Counts returns the counts to draw as bands: the one that the card or the stop is about, and at most one by a rival node.
 func (m *Model) Counts() []*view.Decision {
-	if m.counts.basis.frame != m.session.Frame { // Update has yet to see it.
+	if m.counts.basis.frame != m.session.Frame { // Update hasn't been called for this frame yet.
 		return nil
 	}
 	return m.counts.bands
@@ -76,7 +77,7 @@ func (m *Model) updateCounts() error {
 	switch {
 	case isStep:
 		now.shown, now.count = m.shown.Decision, m.focus.count
-	case s.Situation() != nil: // It replaces the card.
+	case s.Situation() != nil: // The situation replaces the card.
 	case s.Description() == nil:
 		now.shown = m.Shown()
 	case s.IsDescriptionCurrent():
@@ -109,7 +110,8 @@ func (m *Model) updateCounts() error {
 	return m.addRivals(subject, was)
 }
 
-// addRivals fills the remaining bands with the counts of rival nodes, the latest term first.
+// addRivals fills the remaining bands with the counts of rivals, the latest term first. subject is the node that the
+// card or the stop is about, or 0.
 func (m *Model) addRivals(subject core.NodeID, was counts) error {
 	const bandsMax = 2
 	c, f := &m.counts, m.session.Frame
@@ -120,7 +122,7 @@ func (m *Model) addRivals(subject core.NodeID, was counts) error {
 			continue
 		}
 		count := was.reuse(openCount(n))
-		if count != nil && n.ID == subject { // It is about another entry than the headline.
+		if count != nil && n.ID == subject { // This count is about a different entry than the headline.
 			continue
 		}
 		if count == nil && hasOlderRival(n, f) {
@@ -129,7 +131,8 @@ func (m *Model) addRivals(subject core.NodeID, was counts) error {
 			}
 			count = ifStillReachable(c.cached.count, m.session.History().Cluster())
 		}
-		isOvertaken := n.Campaign != nil && subject != 0 && n.Term < f.Nodes[subject-1].Term // It would look like a split vote.
+		// A band for an older term's candidate would look like a split vote.
+		isOvertaken := n.Campaign != nil && subject != 0 && n.Term < f.Nodes[subject-1].Term
 		if isCount(count) && len(narration.Counted(count)) > 0 && !isOvertaken && m.fitsStep(count) {
 			rivals = append(rivals, count)
 		}
@@ -142,7 +145,8 @@ func (m *Model) addRivals(subject core.NodeID, was counts) error {
 	return nil
 }
 
-// fitsStep reports whether a rival's count may stand beside the one that a lesson is about: it must count the same thing.
+// fitsStep reports whether a rival's count may be shown. In a lesson, it must be of the same kind as the first band's
+// count.
 func (m *Model) fitsStep(rival *view.Decision) bool {
 	return m.basis.scope.Kind != OfStep || rival.Kind == m.counts.bands[0].Kind
 }
@@ -190,7 +194,7 @@ func (m *Model) loadCachedCount(leader *view.Node) (err error) {
 	return err
 }
 
-// ifStillReachable returns a decided count if its node can still talk to all of its members, and otherwise nil.
+// ifStillReachable returns a count if all the nodes that it counted can still answer its node, and otherwise nil.
 func ifStillReachable(count *view.Decision, c *core.Cluster) *view.Decision {
 	if count == nil {
 		return nil

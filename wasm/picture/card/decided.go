@@ -10,17 +10,18 @@ import (
 type decided struct {
 	*view.Decision
 	event history.EventID
-	after nodeState // of the node that decided
+	after nodeState // the deciding node's state after the event
 }
 
-// nodeState is what the picture shows of a node, as far as a card could seem to contradict it.
+// nodeState holds the parts of a node's state that a card depends on. Once they change, the card could seem to
+// contradict the picture.
 type nodeState struct {
 	up     bool
 	role   string
 	term   core.Term
 	vote   core.NodeID
 	last   core.LogID
-	voters [2]int // the lengths of both lists
+	voters [2]int // the numbers of incoming and outgoing voters
 }
 
 // decideCurrent returns the decision of a history's current event, given the frames around it.

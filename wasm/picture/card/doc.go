@@ -1,36 +1,48 @@
-// Package card chooses the decision that the page shows as a card, the counts that it draws as bands, and the stops of a lesson's
-// step or a challenge's move. It computes no decision itself: package view does, and wasm/picture/card/draw draws its checks. The stops are
-// those of package stop. Each mode says which events count, with a Scope. Nothing here depends on a lesson's words.
-//
-// Read scope.go, card.go, decided.go, counts.go (free play, and the bands), stops.go and move.go (challenges). The other files are for
-// lessons: step.go, quiet.go (a step without stops), focus.go (what the picture is about), returns.go (the tags of nodes that are
-// back), asked.go (the command "card") and past.go (the command "show").
+// Package card chooses three things for the page to show: the decision on the card, the counts that are drawn as bands,
+// and the list of stops in a lesson's step or a challenge's move. Package view computes the decisions, package stop
+// finds the stops, and wasm/picture/card/draw draws the card and the list. The choice never depends on a lesson's text.
 //
 //	changed, err := cards.Update() // after the run has moved
 //	if stops, current := cards.Stops(); current >= 0 {
 //		fmt.Println(stops[current].Label)
 //	}
 //
-// # Scopes
+// # Terms
 //
-// The card is about:
+// The glossary in wasm/doc.go defines card, band, step, move and playback. Package narration defines decision, count
+// and marks.
 //
-//   - in free play, the description of the latest stop, or the current event if the user steps by events.
-//   - in a lesson, the step's newest stop that has one. A step without events keeps the card and the stops. The command "card" asks
-//     for a node's newest decision, however long ago it was.
-//   - in a challenge, the description of the move's current stop.
+//	scope        the events that the card and the stops are about; each mode supplies one (see [Scope])
+//	description  a stop's caption, card and marks (see narration.Description)
+//	asked card   the decision that a lesson requests with the "card" command; also called the chosen card
+//	focus        what a lesson's picture emphasises: a card or a count, and its marks
+//	rival        a candidate or leader other than the one that the card or the stop is about
 //
-// A lesson's card is shown only while its node's role, term, vote, log and voters are as the decision left them. Afterwards, a stop
-// shows the card that was asked for.
+// # Which card is shown
+//
+//   - Free play shows the card of the latest stop, or that of the current event if the user steps by events.
+//   - A lesson shows the asked card, however old its decision is, or else the card of the step's newest stop that has
+//     one. A step without events keeps the previous step's card and stops.
+//   - A challenge shows the card of the move's current stop.
+//
+// A lesson shows a card only while the deciding node's role, term, vote, log and voters are as the decision left them.
+// If they have changed by the end of the step, the reader can still see the asked card by selecting its stop.
 //
 // # The stops of a step
 //
-// A step has up to StopsMax stops. The least important go first; the last stop and the step's card always stay. A step ends with its
-// card's stop, apart from later faults, repairs and violations. It leaves out how a new leader's empty entry spreads, unless that is
-// all it has, and it gets a stop for time that passes without news.
+// A step has up to StopsMax stops. The least important are dropped first, but never the last stop or that of the asked
+// card. If that card is still shown at the step's end, the stops after it are dropped, except for faults, repairs and
+// violations. Stops that only replicate a new leader's empty entry are dropped too, unless the step has no others. A
+// step in which only time passes gets a stop that says so.
 //
 // # Bands
 //
-// The picture has at most two bands, and a cluster with one leader and no open count has none. In a past band, a vote counts once it
-// is sent, and an entry once it is on disk. Quizzes and the logs of a real cluster have no bands.
+// The picture has at most two bands, and a cluster with one leader and no open count has none. Quizzes and the logs of
+// a real cluster have none either. A lesson can also ask for the bands of past majorities (see [PastBands]). In those,
+// a vote counts once it is sent, and an entry once it is on disk.
+//
+// # Files
+//
+// Read scope.go, card.go and decided.go first, then counts.go (free play and the bands), stops.go and move.go
+// (challenges). The other files are for lessons; start with step.go.
 package card

@@ -8,15 +8,16 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// focus is what the picture of a lesson is about. The zero value means nothing.
+// focus is what a lesson's picture emphasises. The zero value emphasises nothing.
 type focus struct {
-	card     decided // without a decision, the count is the card
+	card     decided // if it has no decision, the card shows count
 	count    narration.Count
 	marks    narration.Marks
 	progress narration.Progress
 }
 
-// focusOfStop returns the focus of a stop. Unlike free play, a lesson shows a voter's or a follower's checks while the count is open.
+// focusOfStop returns the focus of a stop. When a node grants a vote or accepts entries, free play shows the
+// candidate's or leader's open count, but a lesson shows that node's own checks.
 func focusOfStop(desc *narration.Description) focus {
 	f := focus{card: decided{Decision: desc.Decision, event: desc.Event}, count: desc.Count, marks: desc.Marks, progress: desc.Progress}
 	agrees := slices.Contains([]stop.Kind{stop.Votes, stop.PreVotes, stop.Accepts, stop.Stores}, desc.Stop.MainChange.Kind)
@@ -29,7 +30,7 @@ func focusOfStop(desc *narration.Description) focus {
 	return f
 }
 
-// focusOfCard returns the focus of a decision that no stop tells.
+// focusOfCard builds a focus from a decision alone, without a stop's description.
 func focusOfCard(d decided, end *view.Frame) focus {
 	f := focus{card: d, marks: narration.Marks{Cells: narration.Cells(d.Decision, end)}}
 	if d.Message != nil {
@@ -53,7 +54,8 @@ func (f *focus) cardIn(frame *view.Frame) decided {
 	return decided{}
 }
 
-// findFocus returns the focus of a step. At its end, that is the card that the lesson asks for, or else the newest stop that has a card.
+// findFocus returns the focus at the current position in a step, which is usually that of the current stop. At the
+// step's end, it is that of the asked card, or else of the newest stop that has a card.
 func (m *Model) findFocus() focus {
 	scope, stops := m.basis.scope, m.stepStops.Stops[:m.current+1]
 	isAtEnd := m.at == scope.To
@@ -72,7 +74,7 @@ func (m *Model) findFocus() focus {
 	return stops[len(stops)-1].focus
 }
 
-// StepMarks returns what the picture of a lesson points at, or nil. Between two stops, that is nothing.
+// StepMarks returns what a lesson's picture highlights, or nil. Nothing is highlighted between two stops.
 func (m *Model) StepMarks() *narration.Marks {
 	scope := m.basis.scope
 	if !m.isCurrent() || scope.Kind != OfStep {

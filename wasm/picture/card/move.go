@@ -11,7 +11,8 @@ import (
 
 // This file has what only a challenge's move needs.
 
-// addFallbackCard gives a move without stops the decision in its first event, which may still raise a count.
+// addFallbackCard gives a card to a move that has no stops. It uses the decision in the move's first event, which may,
+// for example, add a vote to a count.
 func (s *StepStops) addFallbackCard(h *history.History, scope Scope, moments *narration.Moments) error {
 	if len(s.Stops) > 0 || scope.From == scope.To {
 		return nil
@@ -27,7 +28,6 @@ func (s *StepStops) addFallbackCard(h *history.History, scope Scope, moments *na
 	return nil
 }
 
-// cardOfMove returns the card at the current stop of a move.
 func (m *Model) cardOfMove() decided {
 	if m.current < 0 {
 		return m.stepStops.chosen.card
@@ -35,7 +35,7 @@ func (m *Model) cardOfMove() decided {
 	desc := m.stepStops.Stops[m.current].desc
 	if kind := desc.Stop.MainChange.Kind; m.current > 0 && (kind == stop.Loses || kind == stop.LacksVotes) {
 		if before := m.stepStops.Stops[m.current-1].desc; before.Stop.MainChange.Kind == stop.RefusesVote {
-			desc = before // A lost election only counts the refusals, which say why.
+			desc = before // Show the refusal, which gives the reason; the election's card would only count refusals.
 		}
 	}
 	return decided{Decision: cmp.Or(desc.Decision, desc.Count.In(m.session.Frame)), event: desc.Event}

@@ -12,8 +12,8 @@ import (
 // Show is what a lesson asks the picture to show.
 type Show = script.Show
 
-// PastBands returns the past majorities that a lesson asks for, at a history's current event. The oldest term comes first, so that two
-// bands don't swap their looks whenever the other one grows.
+// PastBands returns the past majorities that a lesson's "show" command asks for, at a history's current event. They are
+// sorted by term, so that two bands don't swap their styles when one of them grows.
 func PastBands(h *history.History, show Show) []view.Band {
 	list := slices.DeleteFunc(h.Bands(show.Votes), func(b view.Band) bool {
 		return b.Kind == view.BandVoted && !show.Votes || b.Kind == view.BandStored && !show.Copies

@@ -11,7 +11,8 @@ import (
 	"glassraft/core/view"
 )
 
-// quietStops returns a stop for a step in which free play has none: a disk's finished write, or else the time that passes.
+// quietStops returns at most one stop for a step that would otherwise have none. The stop reports a finished disk
+// write, or else the time that has passed.
 func quietStops(h *history.History, start, to history.EventID, end *view.Frame) []Stop {
 	var saved []Stop
 	hasHeartbeats := false

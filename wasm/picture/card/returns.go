@@ -9,8 +9,9 @@ import (
 	"glassraft/core/view"
 )
 
-// findReturns returns the restarts, thaws and wiped disks that still explain a step, the newest first. One before the step counts
-// if its node has had no message and no write since, or if it wiped a disk.
+// findReturns returns the events in which a node restarted, resumed or had its disk wiped, newest first, if they are
+// still relevant to a step. A restart or resume before the step is relevant only if the node got no message and no
+// proposal between then and the step's start.
 func findReturns(h *history.History, start, end history.EventID) (returns []history.EventID) {
 	var hasHeard [core.NodesMax + 1]bool
 	for id := end; id != history.Start; id = h.Parent(id) {
@@ -28,7 +29,8 @@ func findReturns(h *history.History, start, end history.EventID) (returns []hist
 	return returns
 }
 
-// Return says, in a lesson's step, that a node has restarted, thawed or lost its disk. It returns "" if that doesn't matter.
+// Return returns a tag for a node in a lesson's step, which says that it has restarted, was frozen or has lost its
+// disk. It returns "" if none of these is relevant to the step.
 func (m *Model) Return(n *view.Node) say.Text {
 	if !m.isCurrent() || !n.Up || n.Paused {
 		return ""
@@ -49,7 +51,8 @@ func (m *Model) Return(n *view.Node) say.Text {
 	return tag
 }
 
-// restartTag names the options that a restart has changed. A rule that is off has a note of its own.
+// restartTag returns the tag for a restart, which names the options that it changed. It leaves them out if they switch
+// off a rule, because the picture has a separate note for that.
 func restartTag(e core.Restart) say.Text {
 	options := strings.TrimSpace(e.Options.String())
 	if options == "" || strings.Contains(options, "without=") {
@@ -58,8 +61,8 @@ func restartTag(e core.Restart) say.Text {
 	return say.Fill("restarted with {options}", say.Verbatim(options)) // Translators: a tag on a node.
 }
 
-// Earlier returns a tag for the node on the card, with the part of its past that explains the decision and that the picture
-// doesn't show: its vote, or the term that it led. It usually returns "".
+// Earlier returns a tag for the card's node, with a fact that explains the decision but that the picture doesn't show:
+// whom the node has voted for, or which term it led. It usually returns "".
 func (m *Model) Earlier(id core.NodeID) say.Text {
 	d := m.Shown()
 	if d == nil || d.Node != id {

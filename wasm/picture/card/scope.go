@@ -8,17 +8,17 @@ import (
 // Scope says which events the stops and the card are about, and how the card is chosen.
 type Scope struct {
 	Kind     ScopeKind
-	From, To history.EventID // the events after From count, up to and including To
-	WithLogs bool            // the picture has the logs
+	From, To history.EventID // the scope has the events after From, up to and including To
+	WithLogs bool            // the picture shows the logs
 
 	// These are for OfStep.
-	Node      core.NodeID // the node whose decision the lesson asks for, even if it was before From; 0 leaves the choice to the stops
-	Topic     string      // the kind of decision that it asks for, as in script.Card; "" for any
-	Check     int         // as in script.Card
-	LooksBack bool        // the step has no events, and names a card among those of an earlier one
+	Node      core.NodeID // the node of the asked card, whose decision may precede From; 0 if none is asked
+	Topic     string      // the kind of the asked card, as in script.Card; "" for any
+	Check     int         // the check to point out, as in script.Card
+	LooksBack bool        // the step has no events, so its "card" command refers to an earlier step's events
 	NoCard    bool
-	NoMarks   bool // at its end, the step has no arrows or frames
-	NoStops   bool // the page shows neither them nor the card
+	NoMarks   bool // at the step's end, no messages or entries are highlighted
+	NoStops   bool // the page shows neither the stops nor the card
 }
 
 // ScopeKind is a way to choose a card.
@@ -34,7 +34,8 @@ const (
 // Scoper is a session.Mode that says what its stops and its card are about. Any other mode shows the card of the current event.
 type Scoper interface{ CardScope() Scope }
 
-// start returns the event after which the scope's events count. After "again", From is on another branch, and all events count.
+// start returns the event just before the scope's first event, which is normally From. After the "again" command, which
+// replays the run on a new branch, From is not on To's branch, and start returns history.Start.
 func (s Scope) start(h *history.History) history.EventID {
 	id := s.To
 	for h.Depth(id) > h.Depth(s.From) {

@@ -11,9 +11,9 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// This file adds to free play's stops what only a lesson's step needs.
+// This file chooses and extends the stops of a lesson's step.
 
-// findStep chooses a step's stops, and adds the card that the lesson asks for. It leaves the history anywhere.
+// findStep chooses a step's stops from all, and adds the asked card. It moves the history, and doesn't move it back.
 func (s *StepStops) findStep(h *history.History, scope Scope, all []*stop.Stop, moments *narration.Moments) (err error) {
 	if err := h.Seek(scope.To); err != nil {
 		return err
@@ -40,7 +40,8 @@ func (s *StepStops) findStep(h *history.History, scope Scope, all []*stop.Stop, 
 	switch last := len(s.Stops) - 1; {
 	case last < 0:
 		s.Stops = quietStops(h, start, scope.To, s.end)
-	case s.Stops[last].IsChosen && s.IsCardPast(): // The last stop stands for the end, where the card would be false.
+	case s.Stops[last].IsChosen && s.IsCardPast():
+		// The last stop shows the step's end, where the card is outdated, so the card's stop must not be the last.
 		s.Stops = append(s.Stops, laterStop(h, s.Stops[last].Event, scope.To))
 	}
 	for len(s.Stops) > StopsMax {
@@ -50,7 +51,7 @@ func (s *StepStops) findStep(h *history.History, scope Scope, all []*stop.Stop, 
 	return nil
 }
 
-// stopOfCard returns the stop that tells a decision, or nil.
+// stopOfCard returns the stop whose caption describes a decision, or nil.
 func stopOfCard(all []*stop.Stop, d decided, start history.EventID) *stop.Stop {
 	i := slices.IndexFunc(all, func(s *stop.Stop) bool { return s.Event >= d.event })
 	if d.Decision == nil || d.event <= start || i < 0 {
@@ -67,7 +68,7 @@ func stopOfCard(all []*stop.Stop, d decided, start history.EventID) *stop.Stop {
 	return s
 }
 
-// dropRoutine drops the routine, unless there is nothing else. It never drops kept.
+// dropRoutine drops the routine stops, unless there are no others. It never drops kept.
 func dropRoutine(h *history.History, all []*stop.Stop, kept *stop.Stop) (remaining []*stop.Stop) {
 	outcomes := []stop.Kind{stop.Answers, stop.Finding, stop.Broken}
 	spreadingCommit := []stop.Kind{stop.LearnsCommit, stop.Applies, stop.Reconfigures}
@@ -85,12 +86,13 @@ func dropRoutine(h *history.History, all []*stop.Stop, kept *stop.Stop) (remaini
 	return remaining
 }
 
-// isReboot reports whether an event is a crash, and the next stop restarts that node. The restart's stop stands for both.
+// isReboot reports whether an event is a crash, and next restarts the same node. Only the restart then needs a stop.
 func isReboot(event, next history.Mark) bool {
 	return event.Kind == core.KindCrash && next.Kind == core.KindRestart && event.Node == next.Node
 }
 
-// spreadsEmptyEntry reports whether a stop only tells how a new leader's empty entry gets on, as it does after every election.
+// spreadsEmptyEntry reports whether a stop is only about replicating a new leader's empty entry, which happens after
+// every election.
 func spreadsEmptyEntry(s *stop.Stop) bool {
 	routine := []stop.Kind{stop.StoresOwn, stop.Accepts, stop.Stores, stop.Commits, stop.LearnsCommit, stop.Applies}
 	isNews := func(c *stop.Change) bool {
@@ -99,7 +101,8 @@ func spreadsEmptyEntry(s *stop.Stop) bool {
 	return slices.Contains(routine, s.MainChange.Kind) && !slices.ContainsFunc(s.Changes(), isNews)
 }
 
-// endAtCard drops the stops after a step's card, because the step is about that. Only violations stay, and its own faults and repairs.
+// endAtCard drops the stops after the asked card, because the step is about that card. It keeps violations, and the
+// faults and repairs of the step itself.
 func endAtCard(h *history.History, scope Scope, all []*stop.Stop, d decided, ofCard *stop.Stop) []*stop.Stop {
 	return slices.DeleteFunc(all, func(s *stop.Stop) bool {
 		isIntervention := s.MainChange.Kind == stop.Action && !isPreparation(h, s)
@@ -108,8 +111,8 @@ func endAtCard(h *history.History, scope Scope, all []*stop.Stop, d decided, ofC
 	})
 }
 
-// addCard makes a decision the step's card, and gives it to its stop. It gets a stop of its own if it has none, unless it is an
-// earlier step's decision that the reader can see anyway.
+// addCard records d as the asked card, and attaches it to its stop. If d has no stop, addCard inserts one, unless d is
+// from an earlier step and its card is still shown at this step's end.
 func (s *StepStops) addCard(d decided, ofCard *stop.Stop, start history.EventID) {
 	if d.Decision == nil {
 		return
@@ -135,5 +138,6 @@ func (s *StepStops) addCard(d decided, ofCard *stop.Stop, start history.EventID)
 // HasAskedCard reports whether the run has the decision that the lesson asks for.
 func (s *StepStops) HasAskedCard() bool { return s.chosen.card.Decision != nil }
 
-// IsCardPast reports whether that decision's node has changed by the end, so that only its stop shows the card.
+// IsCardPast reports whether the asked card's node has changed by the end of the step, so that the card is shown only
+// at its stop.
 func (s *StepStops) IsCardPast() bool { return s.HasAskedCard() && !s.chosen.card.holdsIn(s.end) }

@@ -15,15 +15,16 @@ import (
 // StopsMax limits the stops of a step or a move.
 const StopsMax = 5
 
-// Stop is one of free play's stops, in a step or a move. The last one also stands for the events after it.
+// Stop is an item in the list of a step's or a move's stops. Selecting the last one shows the end of the step or move,
+// even if more events follow the stop's own.
 type Stop struct {
 	Label    say.Text
 	Cause    say.Text  // why it happened; it may be empty
-	Term     core.Term // gives it its colour; 0 for what is done to the cluster
+	Term     core.Term // determines the stop's colour; 0 for a fault, a repair or a command
 	Event    history.EventID
-	IsChosen bool // it has the card that the lesson asks for
+	IsChosen bool // the stop has the asked card
 
-	desc  *narration.Description // nil for a stop that a lesson has added
+	desc  *narration.Description // nil for a stop that this package has added to a step
 	focus focus
 }
 
@@ -31,7 +32,7 @@ type Stop struct {
 type StepStops struct {
 	Stops []Stop // the oldest first
 
-	chosen  focus // the card that the lesson asks for; of a move without stops, that of its first event
+	chosen  focus // the asked card; for a move without stops, the card of its first event
 	end     *view.Frame
 	returns []history.EventID // see findReturns
 }
@@ -54,7 +55,7 @@ func Find(h *history.History, scope Scope, moments *narration.Moments) (s StepSt
 	return s, s.addFallbackCard(h, scope, moments)
 }
 
-// trim drops the least important stops until they fit. The last one stays, and so does kept, which may be nil.
+// trim drops the least important stops until StopsMax are left. It keeps the last one, and also kept, which may be nil.
 func trim(h *history.History, all []*stop.Stop, kept *stop.Stop) []*stop.Stop {
 	if len(all) <= StopsMax {
 		return all
@@ -65,7 +66,6 @@ func trim(h *history.History, all []*stop.Stop, kept *stop.Stop) []*stop.Stop {
 	return slices.DeleteFunc(all, func(s *stop.Stop) bool { return !slices.Contains(staying, s) })
 }
 
-// rankOf says how much a stop matters.
 func rankOf(h *history.History, s *stop.Stop, isKept bool) int {
 	switch {
 	case isKept:
@@ -76,7 +76,7 @@ func rankOf(h *history.History, s *stop.Stop, isKept bool) int {
 	return s.MainChange.Kind.Rank()
 }
 
-// rank is like rankOf. The stops that a lesson has added, or that have its card, matter most.
+// rank is like rankOf. The stop of the asked card and the stops that this package has added rank highest.
 func (s *Stop) rank(h *history.History) int {
 	if s.desc == nil {
 		return rankOf(h, nil, true)
@@ -84,10 +84,10 @@ func (s *Stop) rank(h *history.History) int {
 	return rankOf(h, s.desc.Stop, s.IsChosen)
 }
 
-// IsAction reports whether a stop tells of a fault, a repair or a command.
+// IsAction reports whether a stop is about a fault, a repair or a command.
 func (s *Stop) IsAction() bool { return s.desc != nil && s.desc.Stop.MainChange.Kind == stop.Action }
 
-// Timing returns the sentence with the milliseconds that decided, or "" unless a stop is about a timeout or a lease.
+// Timing returns the stop's narration.Description.Timing, which is "" unless the stop is about a timeout or a lease.
 func (s *Stop) Timing() say.Text {
 	if s.desc == nil {
 		return ""
@@ -95,18 +95,19 @@ func (s *Stop) Timing() say.Text {
 	return s.desc.Timing
 }
 
-// describeStops puts stops into words.
 func describeStops(h *history.History, all []*stop.Stop, moments *narration.Moments) (stops []Stop, err error) {
 	for _, at := range all {
 		desc, err := narration.Tell(h, at, moments)
 		if err != nil {
 			return nil, err
 		}
-		cause := cmp.Or(desc.Timing, desc.Sentence) // A caption has one line, and is hidden if it needs more.
+		// Timing is shorter than Sentence, and the page hides a cause that doesn't fit on one line.
+		cause := cmp.Or(desc.Timing, desc.Sentence)
 		s := Stop{Label: desc.Headline, Cause: cause, Event: at.Event, desc: desc, focus: focusOfStop(desc)}
 		if at.MainChange.Kind != stop.Action {
 			s.Term = at.MainChange.Term
-		} else if h.Mark(at.MainChange.Event).Kind == core.KindSetLink { // The headline alone doesn't say for better or worse.
+		} else if h.Mark(at.MainChange.Event).Kind == core.KindSetLink {
+			// The headline alone doesn't say whether the link got better or worse.
 			s.Label, s.Cause = say.Join("{name}: {value}", s.Label, at.MainChange.Item.Cause), ""
 		}
 		stops = append(stops, s)
@@ -114,13 +115,14 @@ func describeStops(h *history.History, all []*stop.Stop, moments *narration.Mome
 	return stops, nil
 }
 
-// isPreparation reports whether a stop is an action with which scripts mostly prepare what they are about.
+// isPreparation reports whether a stop is a minor action that scripts typically use to set up a scenario.
 func isPreparation(h *history.History, s *stop.Stop) bool {
 	small := []core.EventKind{core.KindDrop, core.KindSetTimeout, core.KindSetLink}
 	return s.MainChange.Kind == stop.Action && slices.Contains(small, h.Mark(s.MainChange.Event).Kind)
 }
 
-// isAutomaticLeave reports whether a leader is leaving a joint configuration by itself. That must not displace the change that began it.
+// isAutomaticLeave reports whether a leader is leaving a joint configuration by itself. Such a stop ranks low, so that
+// it doesn't displace the stop of the membership change itself.
 func isAutomaticLeave(c *stop.Change) bool {
 	return c.Kind == stop.LeavesJoint || c.Kind == stop.Appends && c.Request.Node == 0
 }

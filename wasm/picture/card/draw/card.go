@@ -12,7 +12,6 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// verdictMarks has the class, the icon and the word of each verdict.
 var verdictMarks = map[view.Verdict]struct {
 	class, icon string
 	word        say.Text
@@ -23,15 +22,14 @@ var verdictMarks = map[view.Verdict]struct {
 	view.NotReached: {"skip", "", "not reached"},
 }
 
-// cardKey is the key of the card's element.
 const cardKey = "decision"
 
 // cardStamp holds everything that the card is drawn from.
 type cardStamp struct {
 	decision, rival *view.Decision
 	down            downNodes
-	isCompact       bool // a stop's headline stands above it, in place of its title
-	isTitleSaid     bool // by a lesson's text
+	isCompact       bool // a stop's headline is shown above the card, in place of its title
+	isTitleSaid     bool // the lesson's text begins with the card's title
 	isUnfolded      bool
 	hasSource       bool
 	hasLogs         bool
@@ -71,7 +69,6 @@ func (s cardStamp) draw(b *ui.Builder) {
 	}
 }
 
-// checksOf returns the checks of a decision that the card shows.
 func (s cardStamp) checksOf(d *view.Decision) []view.Check {
 	checks := d.Checks
 	if !s.hasLogs {
@@ -102,7 +99,8 @@ func (s cardStamp) drawChecks(b *ui.Builder, key string, d *view.Decision, check
 	}
 }
 
-// withoutLogChecks drops the comparisons of logs that stopped nothing, for a picture that has no logs.
+// withoutLogChecks is for a picture that doesn't show the logs. It drops a voter's comparisons of logs, unless they
+// failed, or decided the outcome because their rule is off.
 func withoutLogChecks(checks []view.Check) []view.Check {
 	kept := slices.DeleteFunc(slices.Clone(checks), func(c view.Check) bool {
 		isIgnoredRule := c.Decides && c.RuleOff
@@ -114,7 +112,8 @@ func withoutLogChecks(checks []view.Check) []view.Check {
 	return kept
 }
 
-// drawCheck draws a check. The one that decided the card, and not its rival, leads to the library's source.
+// drawCheck draws one check. isDecider is set for the card's deciding check, but not the rival's. That check becomes a
+// button that opens etcd/raft's source.
 func (s cardStamp) drawCheck(b *ui.Builder, key string, c view.Check, r row, isDecider bool) {
 	isButton := isDecider && s.hasSource
 	mark := verdictMarks[c.Verdict]
@@ -145,7 +144,7 @@ func (s cardStamp) drawCheck(b *ui.Builder, key string, c view.Check, r row, isD
 	}
 }
 
-// drawValue draws a compared value. Screen readers always hear whose it is.
+// drawValue draws one of two compared values. Screen readers always get its heading, even if showsHead is false.
 func drawValue(b *ui.Builder, parent, suffix string, head say.Text, v value, showsHead bool) {
 	if showsHead {
 		b.Text(parent, parent+suffix+".head", "span", head, "class", "whose", "aria-hidden", "true")

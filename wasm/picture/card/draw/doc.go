@@ -1,5 +1,7 @@
-// Package draw draws the stops, the decision card, and the lists of voters below it. Package card chooses them, and wasm/picture/table/draw
-// frames the card's entries.
+// Package draw draws the list of stops, the decision card, and the lists of voters below the card. Package card chooses
+// the stops and the card, and wasm/picture/table/draw highlights the log entries that the card is about.
 //
-// Read card.go, then words.go and statements.go (what each check is called), voters.go and stops.go.
+// A card has one row for each check that a node made for its decision, such as "Log long enough?" (see view.Check).
+//
+// Read card.go first, then words.go and statements.go (the text of each check), voters.go and stops.go.
 package draw

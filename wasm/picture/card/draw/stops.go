@@ -14,11 +14,11 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// These sizes are in em, and stops.css has them, too.
+// These sizes are in em, and must match stops.css.
 const (
-	stopWidth   = 3.6 // of a stop without its label
+	stopWidth   = 3.6 // the width of a stop without its label
 	causeIndent = 0.5
-	roomStep    = 5 // between two values of data-room
+	roomStep    = 5 // the difference between consecutive values of data-room; see labelRooms
 	roomMax     = 100
 )
 
@@ -30,8 +30,10 @@ func Stops(b *ui.Builder, m *app.Model) {
 	}
 	var cause say.Text
 	isSaidInLargeType := m.Appearance.Presenting && m.Session.Mode().PlayingBack()
-	if current >= 0 && !isSaidInLargeType && !b.Look.IsAsking { // Beside a question, the cause might give the answer away.
-		cause = ui.Either(b.Look.IsAtText, stops[current].Timing(), stops[current].Cause) // A lesson's text replaces all but the timing.
+	// While the lesson asks a question, the cause might give the answer away.
+	if current >= 0 && !isSaidInLargeType && !b.Look.IsAsking {
+		// The lesson's text already explains the stop, so add only the timing.
+		cause = ui.Either(b.Look.IsAtText, stops[current].Timing(), stops[current].Cause)
 	}
 	if strings.Contains(b.Look.Said, say.Shown(cause)) {
 		cause = ""
@@ -64,14 +66,14 @@ func Stops(b *ui.Builder, m *app.Model) {
 	})
 }
 
-// isSaid reports whether a lesson's text begins with a headline, as the drafts of runs do.
+// isSaid reports whether the lesson's text begins with a headline, as it does in a lesson drafted from a run.
 func isSaid(b *ui.Builder, headline say.Text) bool {
 	return b.Look.Said != "" && strings.HasPrefix(b.Look.Said, say.Shown(ui.WithFullStop(headline)))
 }
 
-// labelRooms returns, for each stop, the width in em that the strip needs to show its label, and the width that it needs for the
-// current stop's cause. The current stop comes first, then the one with the step's card, then faults and repairs, and then the
-// others. Among equals, the newest comes first.
+// labelRooms returns the data-room of each stop's label, and of the current stop's cause. A data-room is a width in em;
+// stops.css hides the text if the list is narrower than that. The current stop gets space first, then the stop of the
+// asked card, then faults and repairs, and then the others. Among equals, the newest comes first.
 func labelRooms(stops []card.Stop, current int, cause say.Text, hasLetter bool) (rooms []int, causeRoom int) {
 	rooms = make([]int, len(stops))
 	width := float64(len(stops)) * stopWidth
@@ -101,5 +103,5 @@ func labelRooms(stops []card.Stop, current int, cause say.Text, hasLetter bool) 
 	return rooms, causeRoom
 }
 
-// roomFor returns the least value of data-room that has room for a width.
+// roomFor rounds a width up to a value of data-room that stops.css knows.
 func roomFor(width float64) int { return min(int(math.Ceil(width/roomStep))*roomStep, roomMax) }

@@ -14,10 +14,9 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// manyVoters is the number of voters from which their discs are smaller.
+// manyVoters is the number of voters at or above which their discs are drawn smaller.
 const manyVoters = 6
 
-// downNodes says for each node whether it is down.
 type downNodes [core.NodesMax + 1]bool
 
 func downIn(f *view.Frame) (down downNodes) {
@@ -27,7 +26,7 @@ func downIn(f *view.Frame) (down downNodes) {
 	return down
 }
 
-// among returns the voters that are down. A configuration may name any id.
+// among returns the voters that are down. A configuration may list IDs above core.NodesMax.
 func (d downNodes) among(voters []core.NodeID) []core.NodeID {
 	return slices.DeleteFunc(slices.Clone(voters), func(id core.NodeID) bool { return id > core.NodesMax || !d[id] })
 }
@@ -59,7 +58,7 @@ func drawVoters(b *ui.Builder, parent string, t *view.Tally, all downNodes) {
 type voterList struct {
 	voters, outgoing []core.NodeID
 	usedBy           []core.NodeID
-	snapshotOf       core.NodeID // the node whose snapshot has the list, in place of users
+	snapshotOf       core.NodeID // if not 0, the list comes from this node's snapshot, and usedBy is empty
 }
 
 // voterLists returns the different lists of voters among the running nodes. A node that has not joined yet has none.
@@ -80,8 +79,8 @@ func voterLists(f *view.Frame) (list []voterList) {
 	return list
 }
 
-// snapshotLists returns the voters in each snapshot that disagrees with a list in use, or with the first one.
-// A node that restarts begins from these.
+// snapshotLists returns the voters in each snapshot that differs from a list in use, or from the cluster's initial
+// voters. They matter because a restarting node begins with its snapshot's configuration.
 func snapshotLists(m *app.Model, inUse []voterList) (list []voterList) {
 	for _, n := range m.Session.History().Cluster().Nodes() {
 		snapshot, err := n.Disk().Snapshot()
@@ -99,7 +98,6 @@ func snapshotLists(m *app.Model, inUse []voterList) (list []voterList) {
 	return list
 }
 
-// firstVoters returns the voters with which the cluster was formed.
 func firstVoters(h *history.History) []core.NodeID {
 	for _, id := range h.Line() {
 		if added, adds := h.Event(id).(core.AddNodes); adds && len(added.Voters) > 0 {
@@ -116,7 +114,6 @@ func sortedIDs(numbers []uint64) (ids []core.NodeID) {
 	return ids
 }
 
-// label says whose list it is.
 func (o voterList) label() say.Text {
 	if o.snapshotOf != 0 {
 		return say.Fill("{node}’s snapshot has", o.snapshotOf) // Translators: a list of voters follows.

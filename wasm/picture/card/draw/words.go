@@ -10,16 +10,16 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// row is a check in words. It has two values, a statement or a tally.
+// row holds the texts of one check on the card. Next to its question, the card shows two compared values, a statement
+// or the check's tally.
 type row struct {
 	question, note say.Text
-	headings       [2]say.Text // what the two values are
+	headings       [2]say.Text // the column headings of left and right
 	left, right    value
 	sign           string
 	statement      say.Text
 }
 
-// value is a compared value.
 type value struct{ text, class string }
 
 func termValue(t core.Term) value {
@@ -28,7 +28,7 @@ func termValue(t core.Term) value {
 
 func indexValue(i core.Index) value { return value{text: say.Fill("index {index}", i), class: "index"} }
 
-// entryValue returns an entry as a box with its term, as in the table.
+// entryValue returns an entry, drawn as a box with its term as in the log view.
 func entryValue(id core.LogID) value {
 	if id.Term == 0 {
 		return value{text: say.Text("none"), class: "absent"}
@@ -40,7 +40,6 @@ func orderSign[T cmp.Ordered](a, b T) string { return [...]string{"<", "=", ">"}
 
 func equalitySign(a, b core.Term) string { return ui.Either(a == b, "=", "≠") }
 
-// describe puts a check into words.
 func describe(d *view.Decision, c view.Check) row {
 	var r row
 	switch c.Kind {
@@ -149,7 +148,7 @@ func describeLogCheck(d *view.Decision, c view.Check) row {
 	return indexes
 }
 
-// describeRepeat compares the request in an entry with the last one of its session.
+// describeRepeat compares the sequence number of an entry's request with the last one in its client session.
 func describeRepeat(r *view.Repeat) row {
 	request := func(sequence uint64) value {
 		return value{text: r.Client + " #" + strconv.FormatUint(sequence, 10), class: "index"}
@@ -163,7 +162,8 @@ func describeRepeat(r *view.Repeat) row {
 	}
 }
 
-// tallyQuestions has the question of each count: for a single list of voters, and for the new and the old one of two.
+// tallyQuestions gives three questions for each kind of count: for a simple configuration, and for the incoming and the
+// outgoing voters of a joint one.
 var tallyQuestions = map[view.CheckKind][3]say.Text{
 	view.CheckVotes:     {"Enough votes?", "New voters agree?", "Old voters agree?"},
 	view.CheckCopies:    {"Enough acknowledgements?", "New majority?", "Old majority?"},
@@ -187,7 +187,8 @@ func describeTally(d *view.Decision, c view.Check) row {
 	return r
 }
 
-// countName returns the value of data-names that sets "2 of 5" in bold. It returns "" for a nil tally.
+// countName returns the value of the data-names attribute that makes a count such as "2 of 5" bold. It returns "" for a
+// nil tally.
 func countName(t *view.Tally) string {
 	if t == nil {
 		return ""
