@@ -9,8 +9,8 @@ import (
 	"glassraft/core/story"
 )
 
-// violationTexts says in plain words what a violation of each property means. The checker's own reason is exact, but
-// names entries by codes.
+// violationTexts says in plain words what a violation means, for some of the properties. The checker's own reason is
+// exact, but names entries by codes.
 var violationTexts = map[check.Property]say.Text{
 	check.LeaderAppendOnly:   "A leader has replaced an entry in its own log.",
 	check.LogMatching:        "Entries with the same index and term differ, or come after different entries.",

@@ -76,7 +76,7 @@ const (
 	AnswersRead
 	LeavesJoint    // a leader applies the entry that ends a joint configuration
 	Answers        // replies to a client's write or membership change
-	ReportsFailure // tells a client that its entry was replaced
+	ReportsFailure // tells a client that its entry was overwritten, or that its membership change was refused
 	Commits
 	LacksCopies // a new leader's empty entry lacks a majority; the story only reports this for requests
 	Yields      // a candidate becomes the follower of a leader
@@ -132,7 +132,8 @@ func (k Kind) IsAboutLogs() bool {
 }
 
 // outranks reports whether c should replace an earlier change, which may be nil, as the main change. On equal rank the
-// later change wins, but within a wave a non-voter doesn't replace a voter.
+// later change wins, but within a wave a non-voter doesn't replace a voter. A ReportsFailure doesn't replace an
+// Overwrites of the same node either, because it only follows from that change.
 func (c *Change) outranks(earlier *Change) bool {
 	if earlier == nil {
 		return true

@@ -11,7 +11,7 @@ import (
 const overdueAfter = 1100 * core.Millisecond
 
 // IsAtRest reports whether there will be no more stops until the user acts. If in doubt, it returns false. The caller
-// must ensure that there has been no stop after the time since, and that no random faults are being injected.
+// must ensure that no random faults are being injected. since is a time after which the run has had no stop.
 func IsAtRest(h *history.History, since core.Time) bool {
 	f := fold{state: *stateAt(h, h.At()), cluster: h.Cluster()}
 	isActive := func(c *core.Client) bool { _, is := c.Due(); return is }

@@ -31,9 +31,9 @@
 // # The stops of a step
 //
 // A step has up to StopsMax stops. The least important are dropped first, but never the last stop or that of the asked
-// card. If that card is still shown at the step's end, the stops after it are dropped, except for faults, repairs and
-// violations. Stops that only replicate a new leader's empty entry are dropped too, unless the step has no others. A
-// step in which only time passes gets a stop that says so.
+// card. If that card's decision is made during the step, and the card is still shown at the step's end, the stops after
+// it are dropped, except for faults, repairs and violations. Stops that only replicate a new leader's empty entry are
+// dropped too, unless the step has no others. A step in which only time passes gets a stop that says so.
 //
 // # Bands
 //

@@ -112,8 +112,8 @@ func withoutLogChecks(checks []view.Check) []view.Check {
 	return kept
 }
 
-// drawCheck draws one check. isDecider is set for the card's deciding check, but not the rival's. That check becomes a
-// button that opens etcd/raft's source.
+// drawCheck draws one check. If isDecider is set, the check becomes a button that opens etcd/raft's source, where that
+// is available. isDecider is set for the card's deciding check, but not for the rival's.
 func (s cardStamp) drawCheck(b *ui.Builder, key string, c view.Check, r row, isDecider bool) {
 	isButton := isDecider && s.hasSource
 	mark := verdictMarks[c.Verdict]

@@ -32,7 +32,7 @@ func Stops(b *ui.Builder, m *app.Model) {
 	isSaidInLargeType := m.Appearance.Presenting && m.Session.Mode().PlayingBack()
 	// While the lesson asks a question, the cause might give the answer away.
 	if current >= 0 && !isSaidInLargeType && !b.Look.IsAsking {
-		// The lesson's text already explains the stop, so add only the timing.
+		// If the lesson's text already explains the stop, add only the timing.
 		cause = ui.Either(b.Look.IsAtText, stops[current].Timing(), stops[current].Cause)
 	}
 	if strings.Contains(b.Look.Said, say.Shown(cause)) {
