@@ -14,13 +14,13 @@ import (
 type kind uint8
 
 const (
-	untouchedRun kind = iota // saved only so that a reload finds it
-	visit                    // a lesson of the course that the user has only read
-	draft                    // an own lesson that has a newer run with the same title
-	experiment               // a lesson of the course with the user's events, or a challenge of the course with moves
-	ownRun                   // free play
-	ownLesson                // a lesson or challenge that is not in the course
-	kinds
+	untouchedRun     kind = iota // saved only so that a reload finds it
+	readLesson                   // a lesson of the course that the user has only read
+	supersededLesson             // an own lesson that has a newer run with the same title
+	experiment                   // a lesson of the course with the user's events, or a challenge of the course with moves
+	ownRun                       // free play
+	ownLesson                    // a lesson or challenge that is not in the course
+	kindCount
 )
 
 const (
@@ -30,7 +30,7 @@ const (
 )
 
 // isWork reports whether the user would miss a run of this kind.
-func (k kind) isWork() bool { return k > visit }
+func (k kind) isWork() bool { return k > readLesson }
 
 // kind never returns draft, which depends on the other runs.
 func (r Summary) kind() kind {
@@ -42,7 +42,7 @@ func (r Summary) kind() kind {
 	case r.Attempt != nil, r.ownEvents:
 		return experiment
 	case r.Lesson != "":
-		return visit
+		return readLesson
 	}
 	return ownRun
 }
@@ -70,41 +70,41 @@ func (m *Model) runsOverLimits() (doomed []Summary) {
 	current, others := m.Current(), m.othersByKind()
 	switch current.kind() {
 	case untouchedRun:
-		return oldestOver(others[untouchedRun], runsMax)
-	case visit:
+		return oldestOverLimit(others[untouchedRun], runsMax)
+	case readLesson:
 		lesson := course.ParseLink(current.Lesson).Name
 		isOtherLesson := func(r Summary) bool { return course.ParseLink(r.Lesson).Name != lesson }
-		return oldestOver(slices.DeleteFunc(others[visit], isOtherLesson), 0)
+		return oldestOverLimit(slices.DeleteFunc(others[readLesson], isOtherLesson), 0)
 	}
-	limits := [kinds]int{visit: math.MaxInt, draft: runsMax, experiment: experimentsMax, ownRun: runsMax, ownLesson: lessonsMax}
+	limits := [kindCount]int{readLesson: math.MaxInt, supersededLesson: runsMax, experiment: experimentsMax, ownRun: runsMax, ownLesson: lessonsMax}
 	if current.kind() != ownLesson { // An own lesson may be a new version of one that has its place already.
 		limits[current.kind()]--
 	}
 	limits[untouchedRun] = limits[ownRun] - len(others[ownRun]) // They get the places that are left.
 	for k, runs := range others {
-		doomed = append(doomed, oldestOver(runs, limits[k])...)
+		doomed = append(doomed, oldestOverLimit(runs, limits[k])...)
 	}
 	return doomed
 }
 
 // evictOne deletes the run that will be missed least, and says so if it held work. It reports whether the current run can still fit.
 func (m *Model) evictOne() bool {
-	var spare []Summary
+	var candidates []Summary
 	for k, runs := range m.othersByKind() {
 		if m.Current().kind().isWork() || !kind(k).isWork() {
-			spare = append(spare, oldestOver(runs, 0)...)
+			candidates = append(candidates, oldestOverLimit(runs, 0)...)
 		}
 	}
 	room := m.freedBytes
 	for _, r := range m.list {
-		if m.isCurrent(r.ID) || slices.Contains(spare, r) {
+		if m.isCurrent(r.ID) || slices.Contains(candidates, r) {
 			room += r.size
 		}
 	}
-	if len(spare) == 0 || room < m.size {
+	if len(candidates) == 0 || room < m.size {
 		return false
 	}
-	r := spare[0]
+	r := candidates[0]
 	m.remove(r.ID)
 	m.freedBytes += r.size
 	if r.kind().isWork() {
@@ -126,13 +126,13 @@ func (m *Model) reportEviction(r Summary) {
 }
 
 // othersByKind returns the saved runs without the current and the refused one, oldest first.
-func (m *Model) othersByKind() (runs [kinds][]Summary) {
+func (m *Model) othersByKind() (runs [kindCount][]Summary) {
 	hasNewer := map[string]bool{} // by the title of an own lesson
 	for _, r := range m.list {
 		k := r.kind()
 		if k == ownLesson {
 			if hasNewer[r.Title] {
-				k = draft
+				k = supersededLesson
 			}
 			hasNewer[r.Title] = true
 		}
@@ -143,8 +143,8 @@ func (m *Model) othersByKind() (runs [kinds][]Summary) {
 	return runs
 }
 
-// oldestOver returns the runs to delete so that at most limit remain. It leaves out those that are open in a tab.
-func oldestOver(runs []Summary, limit int) []Summary {
+// oldestOverLimit returns the runs to delete so that at most limit remain. It leaves out those that are open in a tab.
+func oldestOverLimit(runs []Summary, limit int) []Summary {
 	closed := slices.DeleteFunc(slices.Clone(runs), func(r Summary) bool { return r.Open })
 	return closed[:min(max(len(runs)-limit, 0), len(closed))]
 }

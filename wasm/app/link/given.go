@@ -17,7 +17,7 @@ func WrapGiven(nodes int, logs string) string { return givenPrefix + strconv.Ito
 
 // IsGiven reports whether a fragment starts like a link to given logs.
 func IsGiven(fragment string) bool {
-	return strings.HasPrefix(percentDecodeAll(fragment), givenPrefix) || namesVersion(fragment, givenWord)
+	return strings.HasPrefix(percentDecodeAll(fragment), givenPrefix) || hasVersionedStart(fragment, givenWord)
 }
 
 // UnwrapGiven is the inverse of WrapGiven. It returns ErrBroken if the link cannot be opened. People write such links by hand, so

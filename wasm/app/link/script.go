@@ -70,12 +70,12 @@ func hasPrefix(fragment, word, version string) bool {
 	prefix, rest := normalise(fragment)
 	after, isKnown := strings.CutPrefix(percentDecodeAll(fragment), word+version+".")
 	hasName := strings.IndexFunc(after, unicode.IsLetter) == 0 // as in "lesson1.who-may-lead", which is mistyped
-	return namesVersion(fragment, word) || prefix == word+version && strings.Contains(rest, ".") || isKnown && !hasName
+	return hasVersionedStart(fragment, word) || prefix == word+version && strings.Contains(rest, ".") || isKnown && !hasName
 }
 
-// namesVersion reports whether a fragment starts with a word, a version and another number, each number with a full stop after it.
+// hasVersionedStart reports whether a fragment starts with a word, a version and another number, each number with a full stop after it.
 // So "lesson2.1." names a version, but "lesson=2.1." and "lesson2.who-may-lead" don't.
-func namesVersion(fragment, word string) bool {
+func hasVersionedStart(fragment, word string) bool {
 	rest, hasWord := strings.CutPrefix(percentDecodeAll(fragment), word)
 	rest, hasVersion := cutNumber(rest)
 	_, hasNumber := cutNumber(rest)
@@ -93,7 +93,7 @@ func cutPrefix(fragment, word string, versions ...string) (string, error) {
 	switch {
 	case hasWord && slices.Contains(versions, version):
 		return rest, nil
-	case namesVersion(fragment, word):
+	case hasVersionedStart(fragment, word):
 		return "", errVersion()
 	}
 	return "", errDamaged()

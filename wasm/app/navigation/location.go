@@ -74,8 +74,10 @@ func (at Location) link() string {
 	return at.Fragment
 }
 
-// showsRun reports whether the location's saved run is all that it takes to return there.
-func (at Location) showsRun() bool { return at.Page != intro.Link && course.ParseView(at.Page) == "" }
+// isRestoredByRun reports whether the location's saved run is all that it takes to return there.
+func (at Location) isRestoredByRun() bool {
+	return at.Page != intro.Link && course.ParseView(at.Page) == ""
+}
 
 // ReturnTo makes the visit resume the work at a location, as after a reload. If its run is not saved, the visit opens its link, or
 // its own Fragment, or else this tab's last run of free play.
@@ -89,7 +91,7 @@ func (v *Visit) ReturnTo(at Location) {
 		v.Run = at.Run
 	}
 	v.Fragment, v.Home = cmp.Or(at.link(), v.Fragment), false
-	if isSaved && at.showsRun() {
+	if isSaved && at.isRestoredByRun() {
 		v.Fragment = ""
 	}
 }
@@ -97,7 +99,7 @@ func (v *Visit) ReturnTo(at Location) {
 // Return resumes the work at a location, for the browser's Back and Forward.
 func (m *Model) Return(at Location) error {
 	m.stopLoading()
-	if !at.showsRun() {
+	if !at.isRestoredByRun() {
 		return m.OpenLink(at.link())
 	}
 	m.CloseCourse()

@@ -20,31 +20,31 @@ type leftCluster struct {
 
 // goToFreePlay leaves the introduction, a lesson, a challenge or an untouched cluster, and returns to the user's own run.
 // A user without a run gets a fresh cluster. Elsewhere it keeps the run.
-func (m *Model) goToFreePlay() error { return m.playOneOf(m.autosave.OwnRuns()) }
+func (m *Model) goToFreePlay() error { return m.freePlayOneOf(m.autosave.OwnRuns()) }
 
 // openPlayLink is like goToFreePlay. But a frame opens no saved run, because that may be another frame's work.
 func (m *Model) openPlayLink() error {
 	if m.window.IsFrame {
-		return m.playOneOf(nil)
+		return m.freePlayOneOf(nil)
 	}
 	return m.goToFreePlay()
 }
 
-// playOneOf implements goToFreePlay. own has the IDs of the saved runs that it may return to, the best first.
-func (m *Model) playOneOf(own []string) error {
+// freePlayOneOf implements goToFreePlay. own has the IDs of the saved runs that it may return to, the best first.
+func (m *Model) freePlayOneOf(own []string) error {
 	m.stopLoading()
 	isAuthor := m.lessons.IsEditing()
-	if err := m.showRun(); err != nil { // The logs may cover a lesson.
+	if err := m.uncoverRun(); err != nil { // The logs may cover a lesson.
 		return err
 	}
 	inLesson := m.session.InMode(session.ModeLesson)
 	isGuided := inLesson || m.challenges.IsOpen() || m.intro.IsOpen()
 	leaves := isGuided || len(own) > 0 && m.autosave.Current().Untouched
 	if !leaves && m.hasUnusedLargeCluster() {
-		return m.startOver(m.freshNodes())
+		return m.startOver(m.freshClusterSize())
 	}
 	if isAuthor || !leaves {
-		return m.playHere()
+		return m.freePlayHere()
 	}
 	m.left = leftCluster{}
 	switch {
@@ -56,20 +56,20 @@ func (m *Model) playOneOf(own []string) error {
 	return m.fetchOwnRun(own)
 }
 
-// freshNodes returns the size of the cluster that a visitor gets to play with.
-func (m *Model) freshNodes() int { return m.window.ClusterSize(m.home.nodes) }
+// freshClusterSize returns the size of the cluster that a visitor gets to play with.
+func (m *Model) freshClusterSize() int { return m.window.ClusterSize(m.firstCluster.nodes) }
 
 // hasUnusedLargeCluster reports whether the run is the first cluster's, which the user has not touched, and is larger than a fresh one.
 func (m *Model) hasUnusedLargeCluster() bool {
-	isLarge := len(m.session.Frame.Nodes) > m.freshNodes()
-	return isLarge && m.session.Generation == m.homeGeneration && m.autosave.SaveIfTouched() == ""
+	isLarge := len(m.session.Frame.Nodes) > m.freshClusterSize()
+	return isLarge && m.session.Generation == m.firstGeneration && m.autosave.SaveIfTouched() == ""
 }
 
 // fetchOwnRun asks the browser for the first of some saved runs, or starts a fresh cluster if there is none.
 func (m *Model) fetchOwnRun(ids []string) error {
 	m.playCandidates = ids
 	if len(ids) == 0 {
-		return m.playFresh()
+		return m.freePlayFresh()
 	}
 	m.window.Send(browser.ReturnToRun{ID: ids[0]})
 	return nil
@@ -86,8 +86,8 @@ func (m *Model) returnToOwnRun(e autosave.Entry, locked bool) error {
 	return nil
 }
 
-func (m *Model) playFresh() error {
-	if err := m.startOver(m.freshNodes()); err != nil {
+func (m *Model) freePlayFresh() error {
+	if err := m.startOver(m.freshClusterSize()); err != nil {
 		return err
 	}
 	m.panels.ShowDefaultTab()
@@ -107,8 +107,8 @@ func (m *Model) offerLeftCluster(text say.Text, buttons ...notice.Button) {
 	}
 }
 
-// playLeftCluster opens the cluster that the user has left. It becomes the user's own run only with a new event.
-func (m *Model) playLeftCluster() error {
+// openLeftCluster opens the cluster that the user has left. It becomes the user's own run only with a new event.
+func (m *Model) openLeftCluster() error {
 	if _, err := m.loadSaved(m.left.run); err != nil {
 		return err
 	}
@@ -117,9 +117,9 @@ func (m *Model) playLeftCluster() error {
 	return nil
 }
 
-// playHere closes the logs, the editor, the lesson, the script or the challenge, and keeps the run.
-func (m *Model) playHere() error {
-	if err := m.showRun(); err != nil {
+// freePlayHere closes the logs, the editor, the lesson, the script or the challenge, and keeps the run.
+func (m *Model) freePlayHere() error {
+	if err := m.uncoverRun(); err != nil {
 		return err
 	}
 	switch {

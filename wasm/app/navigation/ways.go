@@ -31,7 +31,7 @@ func (m *Model) WayActions() []action.Action {
 		{
 			ID: action.PlayLeftCluster, Help: "Do what you like with the cluster of the lesson or challenge that you have left",
 			Enabled: func() bool { return m.left.run != nil },
-			Do:      action.NoArg(m.playLeftCluster),
+			Do:      action.NoArg(m.openLeftCluster),
 		},
 		{
 			ID: action.BrowseSource, Label: "Read the library’s source", Help: "Find the line of etcd/raft that answers a question",
@@ -72,7 +72,7 @@ func (m *Model) listLessons(arg string) error {
 
 // browseSource opens the tab Source at its questions. It goes to free play first, because a quiz or a report has no such tab.
 func (m *Model) browseSource() error {
-	if err := m.playHere(); err != nil {
+	if err := m.freePlayHere(); err != nil {
 		return err
 	}
 	m.session.Pause()

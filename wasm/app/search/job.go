@@ -108,7 +108,7 @@ func (m *Job) Finish(msg Result) (work *browser.StartSearch, found *string, err 
 	default:
 		s := shard{done: math.MaxInt, found: msg.Answer}
 		if gap, is := strings.CutPrefix(msg.Answer, "gap "); is {
-			m.addGap(gap)
+			m.addUnchecked(gap)
 			s.found = ""
 		}
 		if run := runNumber(s.found); run > 0 {
@@ -130,8 +130,8 @@ func (m *Job) Finish(msg Result) (work *browser.StartSearch, found *string, err 
 	return work, found, err
 }
 
-// addGap records a worker's runs in which a check was off or undecided. gap holds their number, a space and the reason.
-func (m *Job) addGap(gap string) {
+// addUnchecked records a worker's runs in which a check was off or undecided. gap holds their number, a space and the reason.
+func (m *Job) addUnchecked(gap string) {
 	number, reason, _ := strings.Cut(gap, " ")
 	runs, _ := strconv.Atoi(number)
 	m.unchecked, m.reason = m.unchecked+runs, reason
