@@ -10,21 +10,22 @@ import (
 	"glassraft/wasm/mode/course"
 )
 
-// kind says what a saved run holds. A full storage loses the kinds in this order.
+// kind classifies a saved run by its value to the user. When the storage is full, the lowest kind is deleted first.
 type kind uint8
 
 const (
 	untouchedRun     kind = iota // saved only so that a reload finds it
 	readLesson                   // a lesson of the course that the user has only read
-	supersededLesson             // an own lesson that has a newer run with the same title
-	experiment                   // a lesson of the course with the user's events, or a challenge of the course with moves
+	supersededLesson             // an own lesson for which there is a newer run with the same title
+	experiment                   // a course lesson to which the user has added events, or a course challenge with moves
 	ownRun                       // free play
 	ownLesson                    // a lesson or challenge that is not in the course
 	kindCount
 )
 
+// The limits on the number of saved runs of each kind.
 const (
-	runsMax        = 8  // own runs, and also drafts and untouched runs
+	runsMax        = 8  // own runs; also applies to superseded lessons and to untouched runs
 	lessonsMax     = 24 // own lessons
 	experimentsMax = 24
 )
@@ -32,7 +33,7 @@ const (
 // isWork reports whether the user would miss a run of this kind.
 func (k kind) isWork() bool { return k > readLesson }
 
-// kind never returns draft, which depends on the other runs.
+// kind classifies the run. It never returns supersededLesson, which only othersByKind can detect.
 func (r Summary) kind() kind {
 	switch {
 	case r.HasOwnLesson():
@@ -65,7 +66,8 @@ func (m *Model) makeRoom() {
 	m.Save()
 }
 
-// runsOverLimits returns the runs that give way to the current one. Only work pushes out work.
+// runsOverLimits returns the saved runs to delete so that the current run fits within the limits. Work is deleted only
+// if the current run is work too.
 func (m *Model) runsOverLimits() (doomed []Summary) {
 	current, others := m.Current(), m.othersByKind()
 	switch current.kind() {
@@ -77,17 +79,18 @@ func (m *Model) runsOverLimits() (doomed []Summary) {
 		return oldestOverLimit(slices.DeleteFunc(others[readLesson], isOtherLesson), 0)
 	}
 	limits := [kindCount]int{readLesson: math.MaxInt, supersededLesson: runsMax, experiment: experimentsMax, ownRun: runsMax, ownLesson: lessonsMax}
-	if current.kind() != ownLesson { // An own lesson may be a new version of one that has its place already.
+	if current.kind() != ownLesson { // An own lesson needs no new slot if it supersedes a saved one.
 		limits[current.kind()]--
 	}
-	limits[untouchedRun] = limits[ownRun] - len(others[ownRun]) // They get the places that are left.
+	limits[untouchedRun] = limits[ownRun] - len(others[ownRun]) // Untouched runs get the slots that own runs leave.
 	for k, runs := range others {
 		doomed = append(doomed, oldestOverLimit(runs, limits[k])...)
 	}
 	return doomed
 }
 
-// evictOne deletes the run that will be missed least, and says so if it held work. It reports whether the current run can still fit.
+// evictOne deletes the least valuable run, and warns the user if that run was work. It deletes nothing and returns
+// false if the current run wouldn't fit even after all eligible runs were deleted.
 func (m *Model) evictOne() bool {
 	var candidates []Summary
 	for k, runs := range m.othersByKind() {
@@ -125,7 +128,7 @@ func (m *Model) reportEviction(r Summary) {
 	m.notices.Warn(text, saveAsFile, notice.NewButton("Saved runs", action.ListSavedRuns, ""))
 }
 
-// othersByKind returns the saved runs without the current and the refused one, oldest first.
+// othersByKind groups the saved runs by kind, oldest first. It omits the current run and m.refusedID.
 func (m *Model) othersByKind() (runs [kindCount][]Summary) {
 	hasNewer := map[string]bool{} // by the title of an own lesson
 	for _, r := range m.list {
@@ -143,7 +146,7 @@ func (m *Model) othersByKind() (runs [kindCount][]Summary) {
 	return runs
 }
 
-// oldestOverLimit returns the runs to delete so that at most limit remain. It leaves out those that are open in a tab.
+// oldestOverLimit returns the oldest runs to delete so that at most limit remain. It skips runs that are open in a tab.
 func oldestOverLimit(runs []Summary, limit int) []Summary {
 	closed := slices.DeleteFunc(slices.Clone(runs), func(r Summary) bool { return r.Open })
 	return closed[:min(max(len(runs)-limit, 0), len(closed))]
