@@ -12,15 +12,15 @@ import (
 	"glassraft/web"
 )
 
-// Links to the course need its lists of lessons, questions or challenges. The page loads them before it starts (see MissingList).
-// A link that is opened in a running page waits for them here.
+// A link into the course needs the list of lessons, questions or challenges. At startup, package wasm downloads the
+// list first (see MissingList). This file handles links that are opened later and have to wait for the download.
 
-// waitingLink is a link whose list is on its way, or has failed to load.
+// waitingLink is a link whose list is still downloading, or has failed to load.
 type waitingLink struct {
 	fragment string
 	previous string    // the ID of the run that was open before; "" if it holds no work
 	retry    *Location // the saved run that Back, Forward or a button was returning to; nil for a plain link
-	failedAt *Location // where the user was when the list failed; the address keeps the link for as long as they stay there
+	failedAt *Location // the user's location when the download failed; the URL keeps the link while they stay there
 }
 
 const linkIsLoading say.Text = "The link will open as soon as the course has loaded."
@@ -43,8 +43,8 @@ func (m *Model) MissingList(v Visit) (path string, err error) {
 	return path, err
 }
 
-// OpenFetched handles a file of the site: a script to open, or an index. Once an index is there, it opens any
-// pending lesson or challenge.
+// OpenFetched handles a downloaded file: a script, which it opens, or a list. After a list has arrived, it opens the
+// lesson or challenge that was waiting for it.
 func (m *Model) OpenFetched(f course.File) error {
 	if !m.course.Store(f) {
 		return m.lessons.OpenFetched(f)
@@ -67,8 +67,9 @@ func (m *Model) openPendingLesson() error {
 	return m.finishPending(place.Link, err)
 }
 
-// finishPending finishes a link whose lesson or challenge had to wait for its list. err is the result of opening that, and is
-// returned unless a notice offers to try again.
+// finishPending is called after opening a lesson or challenge that had to wait for its list; err is the outcome. isLink
+// means that a link requested it. finishPending returns err, unless it shows a notice that offers to retry the
+// download.
 func (m *Model) finishPending(isLink bool, err error) error {
 	switch {
 	case !isLink:
@@ -82,7 +83,7 @@ func (m *Model) finishPending(isLink bool, err error) error {
 	return err
 }
 
-// offerReload reports whether a list that a link needs has failed to load. If so, it shows a notice that tries again.
+// offerReload reports whether a list that a link needs has failed to load. If so, it shows a Reload button.
 func (m *Model) offerReload(fragment string) bool {
 	_, err := m.MissingList(Visit{Fragment: fragment})
 	if err == nil {

@@ -14,17 +14,17 @@ import (
 // Location is an entry in the browser's history.
 type Location struct {
 	Page     string `json:"page"`     // names a lesson, a challenge, the introduction or a view of the course page; "" is free play
-	Fragment string `json:"fragment"` // the URL's fragment; "" on the home page, and at ownPage without a link
-	Run      string `json:"run"`      // the ID of the run, which may not be saved
+	Fragment string `json:"fragment"` // the URL's fragment; "" on the home page, and for an ownPage that has no link
+	Run      string `json:"run"`      // the ID of the run, which is not necessarily in the storage
 }
 
-// The fragments of the tabs Play and Read etcd logs.
+// The URL fragments of the "Play" and "Read etcd logs" tabs.
 const (
 	PlayLink = "play"
 	LogsLink = "logs"
 )
 
-// ownPage is the Page of results, and of lessons and challenges that are not in the course.
+// ownPage is the Location.Page of challenge results, and of lessons and challenges that are not in the course.
 const ownPage = "own"
 
 // Location returns where the user is.
@@ -42,7 +42,7 @@ func (m *Model) Location() Location {
 		at.Page, at.Fragment = course.ChallengeLink(attempt.Name), course.ChallengeLink(attempt.Name)
 	case attempt != nil, bookmark.Steps > 0:
 		at.Page = ownPage
-		if !m.window.IsFrame { // A frame keeps the link that it was given.
+		if !m.window.IsFrame { // An iframe keeps the link that it was given.
 			at.Fragment = bookmark.StudentLink
 		}
 	default:
@@ -57,8 +57,8 @@ func (at Location) IsSamePage(other Location) bool {
 	return at.Page == other.Page && (at.Page != ownPage || at.Fragment == other.Fragment)
 }
 
-// IsLoading reports whether the page waits for a list or a saved run, or for the user to reload a link. The address then shows
-// where the page is going, and not its Location.
+// IsLoading reports whether the page is waiting for a list or a saved run, or for the user to retry a link. Meanwhile,
+// the URL must keep showing the destination instead of the current Location.
 func (m *Model) IsLoading() bool {
 	awaitsRun := m.destination != nil || len(m.playCandidates) > 0
 	awaitsList := m.course.PendingName() != "" || m.course.PendingChallenge() != ""
@@ -66,7 +66,7 @@ func (m *Model) IsLoading() bool {
 	return awaitsRun || awaitsList || awaitsReload
 }
 
-// link returns the fragment that opens a location without its run, or "".
+// link returns the fragment that opens the location if its saved run is not used, or "".
 func (at Location) link() string {
 	if at.Page == intro.Link || at.Page == "" {
 		return at.Page
@@ -74,17 +74,19 @@ func (at Location) link() string {
 	return at.Fragment
 }
 
-// isRestoredByRun reports whether the location's saved run is all that it takes to return there.
+// isRestoredByRun reports whether opening the saved run restores the location. The home page and the course page are
+// opened by their links instead.
 func (at Location) isRestoredByRun() bool {
 	return at.Page != intro.Link && course.ParseView(at.Page) == ""
 }
 
-// ReturnTo makes the visit resume the work at a location, as after a reload. If its run is not saved, the visit opens its link, or
-// its own Fragment, or else this tab's last run of free play.
+// ReturnTo changes the visit so that Start restores a location from the browser's history, as after a reload. If the
+// location's run is not saved, Start falls back on the location's link, then on v.Fragment, and then on this tab's last
+// run of free play.
 func (v *Visit) ReturnTo(at Location) {
 	last, _ := v.lastRun().Read()
 	if last.Attempt != nil && course.ChallengeLink(last.Attempt.Name) == at.Page {
-		at.Run = v.Run // This tab's latest attempt goes on from the earlier ones.
+		at.Run = v.Run // This tab's latest attempt at the challenge supersedes earlier ones.
 	}
 	isSaved := v.savedRun(at.Run).Value != ""
 	if isSaved || !last.IsFreePlay() {
@@ -96,7 +98,8 @@ func (v *Visit) ReturnTo(at Location) {
 	}
 }
 
-// Return resumes the work at a location, for the browser's Back and Forward.
+// Return restores a location, for the browser's Back and Forward buttons. If it has to fetch a saved run, OnReturned
+// finishes the job.
 func (m *Model) Return(at Location) error {
 	m.stopLoading()
 	if !at.isRestoredByRun() {
@@ -110,14 +113,14 @@ func (m *Model) Return(at Location) error {
 	m.autosave.SaveIfTouched()
 	m.destination = &at
 	if course.IsLink(at.Fragment) && len(m.course.Lessons) == 0 {
-		m.course.FetchLessons(m.window) // OpenFetched goes on from here.
+		m.course.FetchLessons(m.window) // OpenFetched then requests the run.
 		return nil
 	}
 	m.window.Send(browser.ReturnToRun{ID: at.Run})
 	return nil
 }
 
-// stopLoading forgets where the page was going, because the user has chosen another place.
+// stopLoading cancels any navigation that is still waiting for a list or a run, because the user has gone elsewhere.
 func (m *Model) stopLoading() {
 	m.destination, m.playCandidates, m.link = nil, nil, waitingLink{}
 	m.course.CancelPending()
@@ -126,7 +129,7 @@ func (m *Model) stopLoading() {
 	}
 }
 
-// OnReturned opens the run that Return or Play has asked for, unless the user has gone elsewhere since.
+// OnReturned opens the run that Return or fetchOwnRun requested, unless the user has gone elsewhere since.
 func (m *Model) OnReturned(e autosave.Entry, locked bool) error {
 	if len(m.playCandidates) > 0 && e.ID == m.playCandidates[0] {
 		return transaction.NoRollback(m.returnToOwnRun(e, locked))
@@ -148,8 +151,8 @@ func (m *Model) OnReturned(e autosave.Entry, locked bool) error {
 	return transaction.NoRollback(m.openPlayLink())
 }
 
-// reopen resumes a saved run, and reports whether that worked. If another tab has the run open, this one shows a copy, which takes
-// no saved run's place until the user changes it.
+// reopen resumes a saved run, and reports whether that worked. If this tab didn't get the lock, it shows a copy (see
+// autosave.Model.Resume).
 func (m *Model) reopen(e autosave.Entry, locked bool) bool {
 	before, lock := m.session.Run(), autosave.LockRefused
 	if locked {

@@ -12,17 +12,19 @@ import (
 	"glassraft/wasm/app/session"
 )
 
-// leftCluster is the run of the lesson or challenge that the user has left for free play.
+// leftCluster holds the run of the lesson or challenge that the user has just left for free play, so that a button can
+// open its cluster there.
 type leftCluster struct {
 	run   []byte   // nil if there is none
-	label say.Text // of the button that opens it
+	label say.Text // the button's label
 }
 
-// goToFreePlay leaves the introduction, a lesson, a challenge or an untouched cluster, and returns to the user's own run.
-// A user without a run gets a fresh cluster. Elsewhere it keeps the run.
+// goToFreePlay switches to free play. From the introduction, a lesson or a challenge, it resumes the user's own run, or
+// starts a fresh cluster if there is none. An untouched run is also replaced by an own run. Otherwise, or if the user
+// is editing a lesson, it normally keeps the current run.
 func (m *Model) goToFreePlay() error { return m.freePlayOneOf(m.autosave.OwnRuns()) }
 
-// openPlayLink is like goToFreePlay. But a frame opens no saved run, because that may be another frame's work.
+// openPlayLink is like goToFreePlay, but in an iframe it opens no saved run, which might be another iframe's work.
 func (m *Model) openPlayLink() error {
 	if m.window.IsFrame {
 		return m.freePlayOneOf(nil)
@@ -30,11 +32,11 @@ func (m *Model) openPlayLink() error {
 	return m.goToFreePlay()
 }
 
-// freePlayOneOf implements goToFreePlay. own has the IDs of the saved runs that it may return to, the best first.
+// freePlayOneOf implements goToFreePlay. own has the IDs of the saved runs that it may resume, in order of preference.
 func (m *Model) freePlayOneOf(own []string) error {
 	m.stopLoading()
 	isAuthor := m.lessons.IsEditing()
-	if err := m.uncoverRun(); err != nil { // The logs may cover a lesson.
+	if err := m.uncoverRun(); err != nil { // The etcd logs may be hiding a lesson.
 		return err
 	}
 	inLesson := m.session.InMode(session.ModeLesson)
@@ -56,16 +58,16 @@ func (m *Model) freePlayOneOf(own []string) error {
 	return m.fetchOwnRun(own)
 }
 
-// freshClusterSize returns the size of the cluster that a visitor gets to play with.
 func (m *Model) freshClusterSize() int { return m.window.ClusterSize(m.firstCluster.nodes) }
 
-// hasUnusedLargeCluster reports whether the run is the first cluster's, which the user has not touched, and is larger than a fresh one.
+// hasUnusedLargeCluster reports whether the run is an untouched first cluster with more nodes than a fresh cluster
+// would have, which can happen on a phone.
 func (m *Model) hasUnusedLargeCluster() bool {
 	isLarge := len(m.session.Frame.Nodes) > m.freshClusterSize()
 	return isLarge && m.session.Generation == m.firstGeneration && m.autosave.SaveIfTouched() == ""
 }
 
-// fetchOwnRun asks the browser for the first of some saved runs, or starts a fresh cluster if there is none.
+// fetchOwnRun asks the browser for the saved run ids[0], or starts a fresh cluster if ids is empty.
 func (m *Model) fetchOwnRun(ids []string) error {
 	m.playCandidates = ids
 	if len(ids) == 0 {
@@ -77,7 +79,7 @@ func (m *Model) fetchOwnRun(ids []string) error {
 
 // returnToOwnRun opens the run that fetchOwnRun has asked for.
 func (m *Model) returnToOwnRun(e autosave.Entry, locked bool) error {
-	if e.Value == "" || !m.reopen(e, locked) { // It is gone or damaged.
+	if e.Value == "" || !m.reopen(e, locked) { // The run is gone or damaged, so try the next one.
 		return m.fetchOwnRun(m.playCandidates[1:])
 	}
 	m.playCandidates = nil
@@ -91,7 +93,7 @@ func (m *Model) freePlayFresh() error {
 		return err
 	}
 	m.panels.ShowDefaultTab()
-	if !m.window.Phone { // There, the notice would push the suggestions over their sentence.
+	if !m.window.Phone { // On a phone, the notice would make the suggested actions overlap the caption.
 		m.offerLeftCluster("This is a fresh cluster.")
 	}
 	return nil
@@ -107,7 +109,7 @@ func (m *Model) offerLeftCluster(text say.Text, buttons ...notice.Button) {
 	}
 }
 
-// openLeftCluster opens the cluster that the user has left. It becomes the user's own run only with a new event.
+// openLeftCluster opens the run in m.left in free play, and marks it as an example.
 func (m *Model) openLeftCluster() error {
 	if _, err := m.loadSaved(m.left.run); err != nil {
 		return err
@@ -117,7 +119,8 @@ func (m *Model) openLeftCluster() error {
 	return nil
 }
 
-// freePlayHere closes the logs, the editor, the lesson, the script or the challenge, and keeps the run.
+// freePlayHere switches to free play with the current run. It closes the etcd logs and the editor, and any lesson,
+// script or challenge.
 func (m *Model) freePlayHere() error {
 	if err := m.uncoverRun(); err != nil {
 		return err

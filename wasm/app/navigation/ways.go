@@ -8,7 +8,8 @@ import (
 	"glassraft/wasm/source/mirror"
 )
 
-// WayActions returns the actions that lead to the course page, to challenges and to free play, and those of the course page.
+// WayActions returns the actions that open the course page, a challenge or free play, and the course page's own
+// actions.
 func (m *Model) WayActions() []action.Action {
 	return []action.Action{
 		{
@@ -61,7 +62,7 @@ func (m *Model) WayActions() []action.Action {
 	}
 }
 
-// listLessons opens the course page. With the argument "ask", the field for a question gets the focus.
+// listLessons opens the course page. With the argument "ask", it focuses the search field.
 func (m *Model) listLessons(arg string) error {
 	err := m.openCourse(course.ViewLessons)
 	if arg == "ask" {
@@ -70,7 +71,8 @@ func (m *Model) listLessons(arg string) error {
 	return err
 }
 
-// browseSource opens the tab Source at its questions. It goes to free play first, because a quiz or a report has no such tab.
+// browseSource opens the Source tab at its list of questions. It switches to free play first, because the tab isn't
+// available in a quiz or while reading etcd logs.
 func (m *Model) browseSource() error {
 	if err := m.freePlayHere(); err != nil {
 		return err
