@@ -1,19 +1,20 @@
 // Package link packs a saved run, the text of a lesson or a result into the fragment of a link, the part
 // after the #, and unpacks it. It does not interpret what it packs.
 //
-// A link to a run is "run2.", the number of characters that follow, a full stop, and the run in URL-safe base64. The run is in
-// its short form (script.SaveShort), which contains a checksum and the current event. A full stop and the name of a view may follow.
+// There are four formats:
 //
-// A link to a lesson outside the course is "lesson1.", the step, a full stop, and the lesson's
-// text: compressed, after a checksum, and with the number of its characters, as in a link to a run.
+//	run2.LENGTH.DATA          a run, optionally followed by a full stop and the name of a view
+//	lesson1.STEP.LENGTH.DATA  a lesson that is not in the course
+//	result1.LENGTH.DATA       a challenge result, which a student hands in
+//	given1.NODES.LOGS         given logs: Raft logs that a user has entered, in plain text (see wasm/given)
 //
-// A link to the result of a challenge is "result1." and the result's text, packed like a lesson's.
+// Each begins with a word and a version number. DATA is URL-safe base64, and LENGTH is its number of characters. For a
+// run, DATA encodes the output of script.SaveShort, which includes a checksum and the current event. For a lesson or a
+// result, it encodes a checksum followed by the compressed text.
 //
-// A link to given logs is "given1.", the number of nodes, a full stop, and the logs in plain text.
-//
-// Chat and mail programs change links: they break them, percent-encode characters, and include
-// the full stop at the end of a sentence. Unwrap can ignore such changes, because the length and
-// the checksum tell it which characters belong to the link. Index finds links in a longer text.
+// Chat and mail programs mangle links: they insert line breaks, percent-encode characters, and include the full stop at
+// the end of a sentence. Unwrap tolerates this, because the length and the checksum show which characters belong to the
+// link. Index finds links in a longer text.
 //
 //	fragment, err := link.Wrap(script.SaveShort(run))
 //	saved, err := link.Unwrap(fragment)

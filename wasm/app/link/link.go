@@ -27,7 +27,7 @@ var (
 	ErrBroken = say.Error("this link cannot be opened")
 )
 
-// errVersion and errDamaged are functions, because a variable would be filled in before the catalogue is loaded.
+// errVersion and errDamaged are functions, because a variable would be initialised before the translations are loaded.
 func errVersion() error {
 	return say.Error("{failure}: it was made by another version of Glassraft", ErrBroken)
 }
@@ -36,7 +36,8 @@ func errDamaged() error {
 	return say.Error("{failure}: it was damaged on its way; ask for it again, or for a file", ErrBroken)
 }
 
-// Wrap returns the fragment of a link to a run in its short form. It returns ErrRunTooLong if the run is too long.
+// Wrap returns the fragment of a link to a run, given the output of script.SaveShort. It returns ErrRunTooLong if the
+// run is too long.
 func Wrap(saved []byte) (string, error) {
 	text := script.RunLink(saved)
 	if len(text) > script.LinkLengthMax {
@@ -67,7 +68,8 @@ func WithView(fragment, view string) string {
 	return fragment + "." + view
 }
 
-// View returns the text after the run in a link to a run. It begins with the name that WithView has appended, if there is one.
+// View returns the text that follows the run's data in a link. That is the view name that WithView appended, if any,
+// and possibly stray characters after it.
 func View(fragment string) string {
 	_, rest := normalise(fragment)
 	length, data, _ := strings.Cut(rest, ".")

@@ -23,7 +23,8 @@ const (
 	checksumBytes  = 4
 )
 
-// ErrContentTooLong means that a link unpacks to more than a lesson or a result may have. It wraps ErrBroken, and has its text.
+// ErrContentTooLong means that a link's text exceeds the size limit once it is decompressed. It wraps ErrBroken, and
+// has the same message.
 var ErrContentTooLong = fmt.Errorf("%w", ErrBroken)
 
 // packScript compresses the text of a lesson or result, and encodes it after its checksum. It
@@ -43,7 +44,7 @@ func packScript(text string, tooLong error) (string, error) {
 	return packed, nil
 }
 
-// unpackScript is the inverse of packScript. kind is the link's prefix, for errors.
+// unpackScript is the inverse of packScript. kind is "lesson" or "result", for error messages.
 func unpackScript(text string, kind say.Text) (string, error) {
 	packed, err := decodeWithLength(text)
 	if err != nil {
@@ -64,17 +65,17 @@ func unpackScript(text string, kind say.Text) (string, error) {
 	return string(content), nil
 }
 
-// hasPrefix reports whether a fragment starts with a word and a version, even one that we don't know. A link of the known
-// version may have stray characters in that beginning, or be cut short.
+// hasPrefix reports whether a fragment looks like a link of the format that word names, in any version. For the given
+// version, it also accepts a link that has stray characters in its prefix or is truncated.
 func hasPrefix(fragment, word, version string) bool {
 	prefix, rest := normalise(fragment)
 	after, isKnown := strings.CutPrefix(percentDecodeAll(fragment), word+version+".")
-	hasName := strings.IndexFunc(after, unicode.IsLetter) == 0 // as in "lesson1.who-may-lead", which is mistyped
+	hasName := strings.IndexFunc(after, unicode.IsLetter) == 0 // "lesson1.who-may-lead" is a mistyped course link
 	return hasVersionedStart(fragment, word) || prefix == word+version && strings.Contains(rest, ".") || isKnown && !hasName
 }
 
-// hasVersionedStart reports whether a fragment starts with a word, a version and another number, each number with a full stop after it.
-// So "lesson2.1." names a version, but "lesson=2.1." and "lesson2.who-may-lead" don't.
+// hasVersionedStart reports whether a fragment starts with word and two numbers, each followed by a full stop.
+// "lesson2.1." does, but "lesson=2.1." and "lesson2.who-may-lead" don't.
 func hasVersionedStart(fragment, word string) bool {
 	rest, hasWord := strings.CutPrefix(percentDecodeAll(fragment), word)
 	rest, hasVersion := cutNumber(rest)
@@ -82,8 +83,8 @@ func hasVersionedStart(fragment, word string) bool {
 	return hasWord && hasVersion && hasNumber
 }
 
-// cutPrefix returns the normalised text after a fragment's word and version. It returns ErrBroken if the fragment has another
-// beginning.
+// cutPrefix returns the normalised text after a fragment's word and version. It returns ErrBroken if the fragment
+// doesn't start with word and one of the versions.
 func cutPrefix(fragment, word string, versions ...string) (string, error) {
 	if err := checkLength(fragment); err != nil {
 		return "", err

@@ -8,8 +8,9 @@ const (
 	LessonWord = lessonPrefix
 )
 
-// Index returns where the first fragment at or after from begins, or -1. The word must have a version, and either a #
-// before it or a number and a full stop after it, so that "result1.txt" is no link.
+// Index returns the offset of the first link fragment in text[from:] that starts with word, or -1. The offset is
+// relative to text. The word must be followed by a version and a full stop. To exclude names such as "result1.txt",
+// there must also be a # before the word, or a second number and full stop after the version.
 func Index(text, word string, from int) int {
 	for {
 		i := strings.Index(text[from:], word)
@@ -38,13 +39,14 @@ func cutNumber(text string) (rest string, found bool) {
 	return "", false
 }
 
-// lineJoiner removes what mail programs and editors put into a long word, which may be the start of a link.
+// lineJoiner removes the line breaks, quote markers and invisible characters with which mail programs and editors split
+// long words.
 var lineJoiner = strings.NewReplacer("=\r\n", "", "=\n", "", "\n> ", "", "\n>", "", "\r", "", "\n", "", "\u00ad", "", "\u200b", "")
 
-// JoinLines prepares a text for Index.
+// JoinLines rejoins links that were split across lines, so that Index can find them.
 func JoinLines(text string) string { return lineJoiner.Replace(text) }
 
-// Leading returns a text up to the first character that links don't have.
+// Leading returns the longest prefix of text whose characters can all occur in a link.
 func Leading(text string) string {
 	if end := strings.IndexFunc(text, func(r rune) bool { return !isLinkCharacter(r) }); end >= 0 {
 		return text[:end]

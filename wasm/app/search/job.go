@@ -42,14 +42,14 @@ type Job struct {
 	Phase     Phase
 	Condition string // the condition to search for; "" while Simplifying
 	Run       int    // the number of the run that was found; 0 until then
-	// From is the place in the history from which the events of the result continue.
+	// From is the event after which the result's events are added as a branch.
 	From history.EventID
 
 	saved  []byte // the run on the page, serialised for the workers
 	shards []shard
 
-	unchecked int    // the number of runs in which a check was off or undecided
-	reason    string // which check was off or undecided, and why
+	unchecked int    // the number of runs in which a safety check was disabled or inconclusive
+	reason    string // which check that was, and why
 }
 
 // shard is the progress of one worker while Searching.
@@ -58,7 +58,8 @@ type shard struct {
 	found string // the number and length of the run that the worker found, as "RUN EVENTS"; "" if none
 }
 
-// Find starts a search for a run that continues from the current place of a saved run.
+// Find starts a search for a run that continues from the event from, the current event of the saved run. It returns the
+// request that starts the workers.
 func (m *Job) Find(condition string, from history.EventID, saved []byte, workers int) browser.StartSearch {
 	workers = max(workers, 1)
 	*m = Job{Phase: Searching, Condition: condition, From: from, saved: saved, shards: make([]shard, workers)}
@@ -69,7 +70,7 @@ func (m *Job) Find(condition string, from history.EventID, saved []byte, workers
 	return w
 }
 
-// Simplify starts looking for the shortest run to the current event of a saved one.
+// Simplify starts looking for the shortest run to the saved run's current event.
 func (m *Job) Simplify(saved []byte) browser.StartSearch {
 	*m = Job{Phase: Simplifying, saved: saved}
 	return browser.StartSearch{Tasks: [][]byte{m.task("way")}}
@@ -130,7 +131,7 @@ func (m *Job) Finish(msg Result) (work *browser.StartSearch, found *string, err 
 	return work, found, err
 }
 
-// addUnchecked records a worker's runs in which a check was off or undecided. gap holds their number, a space and the reason.
+// addUnchecked records a worker's runs in which a check was disabled or inconclusive. gap has the form "COUNT REASON".
 func (m *Job) addUnchecked(gap string) {
 	number, reason, _ := strings.Cut(gap, " ")
 	runs, _ := strconv.Atoi(number)
@@ -143,7 +144,7 @@ func (m *Job) setShard(worker int, s shard) {
 	m.shards[worker] = s
 }
 
-// advance moves on to Shrinking as soon as no worker can find a run with a lower number.
+// advance moves on to Shrinking once a run was found and no worker can still find one with a lower number.
 func (m *Job) advance() *browser.StartSearch {
 	best := ""
 	for _, s := range m.shards {
@@ -163,7 +164,7 @@ func (m *Job) exhausted() bool {
 	return !slices.ContainsFunc(m.shards, func(s shard) bool { return s.done < math.MaxInt })
 }
 
-// runNumber returns the number of a run that was found; 0 if none was.
+// runNumber extracts the run's number from shard.found. It returns 0 for "".
 func runNumber(found string) (run int) {
 	number, _, _ := strings.Cut(found, " ")
 	for _, digit := range number {

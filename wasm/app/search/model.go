@@ -18,7 +18,7 @@ import (
 	"glassraft/wasm/picture/timeline"
 )
 
-// Model is the search on the page.
+// Model starts searches, and shows their results.
 type Model struct {
 	Job
 
@@ -55,7 +55,7 @@ func (m *Model) Cancel() {
 	}
 }
 
-// find starts a search for a run that continues from the current event. It leaves one core to the page.
+// find starts a search for a run that continues from the current event. It leaves one CPU core for the page.
 func (m *Model) find(condition string) error {
 	c, err := script.ParseCondition(condition)
 	if err != nil {
@@ -79,7 +79,8 @@ func (m *Model) OnProgress(p Progress) {
 	}
 }
 
-// OnResult handles a worker's result. Its errors cause no rollback, which would revive the finished search.
+// OnResult handles a worker's result. Its errors don't roll the model back, because that would revive the finished
+// search.
 func (m *Model) OnResult(r Result) error {
 	job := m.Job
 	next, events, err := m.Finish(r)
@@ -119,8 +120,8 @@ func (m *Model) openBranch(job Job, events string) error {
 	return nil
 }
 
-// announce shows a search's result in the notice. origin is the place that was current before, and grew means that the search
-// added events to the history.
+// announce shows a search's result in the notice. origin is the event that was current before, and grew means that the
+// search added events to the history.
 func (m *Model) announce(job Job, origin history.EventID, grew bool) {
 	h := m.session.History()
 	switch count := h.Depth(h.At()) - h.Depth(job.From); {

@@ -15,7 +15,8 @@ import (
 
 func (m *Model) checker() *check.Checker { return m.session.History().Observer().(*check.Checker) }
 
-// askRecovery says whether the cluster would work again, and offers to show it.
+// askRecovery shows in a notice whether the cluster would work again if the faults stopped, with a button that plays
+// the recovery.
 func (m *Model) askRecovery() {
 	const question say.Text = "Will it recover?"
 	m.session.Pause()
@@ -42,7 +43,8 @@ func describeVerdict(r recovery.Report) string {
 	return describeStuck(r, say.Fill("No: {reason}.", r.Reason))
 }
 
-// describeStuck adds the known fault to the text about a stuck cluster. If only old reads are stuck, it replaces the text.
+// describeStuck appends the known etcd/raft bug, if there is one, to the text about a stuck cluster. If that bug only
+// leaves earlier reads unanswered, it also replaces the text with one that says so.
 func describeStuck(r recovery.Report, text string) string {
 	switch {
 	case r.Fault == "":
@@ -79,7 +81,7 @@ func describeNoPromise(r recovery.Report) string {
 	return say.Sentences(text, say.Fill("The check tried anyway: {reason}.", r.Seen.Reason))
 }
 
-// describeFuture returns sentences about the one future that the check played.
+// describeFuture returns sentences about what happened when the check continued a copy of the run.
 func describeFuture(r recovery.Report) []string {
 	sentences := []string{say.Text("The check played one possible future on a copy of your run.")}
 	sentences = append(sentences, describeRepairs(r.Repairs)...)
@@ -95,7 +97,7 @@ func describeFuture(r recovery.Report) []string {
 	return append(sentences, say.Fill("{node} won the next election.", r.Winner))
 }
 
-// describeRepairs returns a sentence that lists some repairs, or none.
+// describeRepairs returns one sentence that lists the repairs, or nil if there are none.
 func describeRepairs(repairs []core.Event) []string {
 	var restarted, resumed, others, list []string
 	for _, e := range repairs {
@@ -138,7 +140,7 @@ func describeRepair(e core.Event) string {
 	return say.Text("healed the links")
 }
 
-// describeWrites returns sentences about the fates of the reader's writes.
+// describeWrites returns sentences about what became of the user's pending writes.
 func describeWrites(writes []recovery.Write) (sentences []string) {
 	committed, lost := listWrites(writes, recovery.Committed), listWrites(writes, recovery.Lost)
 	switch {
@@ -158,7 +160,7 @@ func describeWrites(writes []recovery.Write) (sentences []string) {
 	return sentences
 }
 
-// listWrites names the first few writes with a fate, and counts the rest.
+// listWrites names the first few writes with the given fate, and counts the rest.
 func listWrites(writes []recovery.Write, fate recovery.Fate) string {
 	const namedMax = 3
 	var list []string
@@ -176,7 +178,8 @@ func listWrites(writes []recovery.Write, fate recovery.Fate) string {
 	return say.List(list)
 }
 
-// playQuiet heals the run from the current event, and goes to where it comes to rest. Its argument is the name of a healing; "" means all.
+// playQuiet repairs the faults in the run itself, starting at the current event, and moves to where the cluster comes
+// to rest. name is the name of a recovery.Healing; "" means recovery.All.
 func (m *Model) playQuiet(name string) error {
 	healing := recovery.All
 	if name == recovery.Majority.String() {
@@ -199,7 +202,7 @@ func (m *Model) playQuiet(name string) error {
 			m.notices.Show("The faults have stopped, and the cluster works again.", beginning)
 		case recovery.NotPromised:
 			m.notices.Show(describeNoPromise(v), beginning)
-		default: // A slow cluster needs longer than the phase waits.
+		default: // Stuck, or Slow: a slow cluster hasn't recovered by the time Heal stops waiting.
 			m.notices.Show(describeStuck(v, say.Fill("The cluster hasn’t recovered: {reason}.", v.Reason)), beginning)
 		}
 		return nil
