@@ -13,10 +13,10 @@ type Model struct {
 	HighContrast    bool
 	ReducedMotion   bool // show each step at once, without animation
 	NoCharacterKeys bool // letters, digits and symbols are not shortcuts
-	Presenting      bool // for a projector: only the stage, logs, explanation and timeline, in larger type
+	Presenting      bool // presentation mode: show only the stage, logs, caption and timeline, in a larger font
 	BlackScreen     bool // the screen is blanked during a presentation, until the next action
-	TallPanel       bool // the story and the tab Why also take the room of the card
-	Tools           bool // a lesson shows the playback controls and the tabs
+	TallPanel       bool // hide the card, to give the Story and Why tabs more room
+	Tools           bool // show the playback controls and the tabs even in a lesson
 
 	window *browser.Window
 }
@@ -103,7 +103,7 @@ func (m *Model) Actions() []action.Action {
 	}
 }
 
-// switchTheme shows the other theme. If that is the system's, the page follows the system again.
+// switchTheme toggles between light and dark. If the new theme matches the system's, it selects themeSystem.
 func (m *Model) switchTheme() {
 	system, other := themeLight, themeDark
 	if m.window.PrefersDark != nil && m.window.PrefersDark() {

@@ -1,3 +1,3 @@
-// Package appearance holds how the page looks, whatever it shows: the theme, contrast, motion and the view for a projector.
-// The files in web/src/styles do the rest, and package settings saves the user's choices.
+// Package appearance holds the user's display preferences, such as the theme, contrast, motion and presentation mode.
+// The style sheets in web/src/styles implement them, and package settings saves them.
 package appearance

@@ -1,8 +1,8 @@
-// Package browser is the page's view of the browser: what it knows about the window, and the requests that only the browser can
-// carry out, such as copying a text or writing to the storage.
+// Package browser describes the browser window to the model, and queues the requests that only the browser can carry
+// out, such as copying to the clipboard or writing to the storage.
 //
-// It never touches the browser. Package wasm takes the requests after each message, and brings the answers back as messages
-// of package app.
+// It makes no browser calls itself. After each app.Model.Update, package wasm carries out the queued requests, and
+// passes the answers back to the model as messages, such as app.Copied.
 //
 //	window.Send(browser.Copy{Text: link})
 //	for _, request := range window.TakeRequests() { ... }

@@ -11,19 +11,19 @@ type Window struct {
 	Safari  bool         // the browser is Safari, which clears the storage after a week without a visit
 	Cores   int          // the number of processor cores; 0 if unknown
 	Clock   func() int64 // returns the real time, in Unix milliseconds
-	// HasKeyboard means that the user has pressed one of the page's keys.
+	// HasKeyboard means that the user has used a keyboard shortcut.
 	HasKeyboard bool
 	// Embedded means that the page is embed.html, as on a slide.
 	Embedded bool
 	// IsFrame means that the page is in an iframe.
 	IsFrame bool
-	// Phone means that the window had the size of a phone, upright or sideways, when the page started, and is not a frame.
+	// Phone means that the window was phone-sized at startup, in portrait or landscape mode, and is not an iframe.
 	Phone bool
 	// Stored returns what the browser's storage holds under a key at this moment; another tab may have written it. It may be nil.
 	Stored func(key string) string
 	// StoredRunIDs returns the IDs of the runs in that storage. It may be nil.
 	StoredRunIDs func() []string
-	// PrefersDark reports whether the page is dark at this moment if the user chooses no theme. It may be nil.
+	// PrefersDark reports whether the default theme is currently dark. It may be nil.
 	PrefersDark func() bool
 
 	requests []Request
@@ -54,7 +54,7 @@ func (w *Window) Read(key string) string {
 	return w.Stored(key)
 }
 
-// ClusterSize returns how many nodes a fresh cluster gets: the usual number, or on a phone as many as are easy to read there.
+// ClusterSize returns the number of nodes for a new cluster: usual, or on a phone a number that stays legible.
 func (w *Window) ClusterSize(usual int) int {
 	const phoneNodes = 3
 	if w.Phone && !w.Embedded {
@@ -66,7 +66,8 @@ func (w *Window) ClusterSize(usual int) int {
 // IsFile reports whether the page is a file on the user's computer.
 func (w *Window) IsFile() bool { return strings.HasPrefix(w.Address, "file:") }
 
-// HasSite reports whether the page is part of a site. A single file has no other pages.
+// HasSite reports whether the site's other pages, such as the manual, are available. They aren't if the page was opened
+// as a single file.
 func (w *Window) HasSite() bool { return !w.IsFile() }
 
 // IsLocal reports whether links to the page work only on the user's computer.

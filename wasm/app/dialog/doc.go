@@ -1,6 +1,7 @@
-// Package dialog holds the open dialog and the open menu: which one it is, what the user has typed, and why that was refused.
+// Package dialog holds the state of the open dialog and the open menu: which are open, what the user has typed, and any
+// validation error.
 //
-// It does not run what the user submits (package dispatch does), and it does not draw (wasm/scene and the features do).
+// Package dispatch runs what the user submits, and wasm/scene and the draw packages draw the dialogs.
 //
 //	dialogs.OpenForm(partition, "")
 //	dialogs.Input("group", "1 | 2,3")

@@ -1,7 +1,9 @@
-// Package notice holds the page's messages to the user: the last error, the output of the last action, a notice and a warning.
+// Package notice holds the page's messages to the user. There are four slots: the last error, the last action's output,
+// a notice, and a warning.
 //
-// The output and the notice go when the user steps, seeks, acts or presses Play. If they appear while the run plays, the output goes
-// once there was time to read it. The notice waits for the user, so that no button vanishes under the pointer.
+// The output and the notice disappear when the user moves to another event or starts the simulation (see Expire). While
+// the simulation plays, the output also times out. The notice doesn't, so that its buttons never vanish under the
+// pointer.
 //
 //	notices.Show("Your run is back.", notice.NewButton("Start a fresh one", action.StartOver, ""))
 package notice

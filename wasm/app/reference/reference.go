@@ -9,8 +9,8 @@ import (
 	"glassraft/core/view"
 )
 
-// text has a paragraph for each Section. Its first line is the title, the summary and, if the section is a node's state, the word
-// "state". Each other line is an Item. The fields are separated by |.
+// text has a paragraph for each Section. A paragraph's first line holds the title, the summary and, if IsState is set,
+// the word "state". Each other line is an Item. The fields are separated by |.
 //
 //go:embed figure2.txt
 var text string
@@ -29,7 +29,7 @@ type Item struct {
 	Lesson   string   // the name of the lesson that teaches a rule; "" for variables and fields
 	Switches []string // the names of the core.Rule values that switch off the rule, or a part of it
 	Text     string
-	Library  string // the library's name for a variable or field, or how it departs from a rule; may be ""
+	Library  string // etcd/raft's name for a variable or field, or how it departs from a rule; may be ""
 }
 
 // Sections returns the whole reference.
@@ -51,7 +51,8 @@ func Sections() []Section {
 // IsRule reports whether the item is a rule, and not a variable or a field.
 func (it Item) IsRule() bool { return it.Lesson != "" }
 
-// SwitchedOff says what a node does instead of the rule, for each of the rule's switches that is off there.
+// SwitchedOff describes how node n departs from the rule. It returns one text for each of the item's Switches that is
+// turned off on n.
 func (it Item) SwitchedOff(n *view.Node) []string {
 	var off []string
 	for _, r := range core.AllRules() {

@@ -8,11 +8,11 @@ import (
 	"glassraft/core/view"
 )
 
-// termsMax is the number of entries whose terms the value of the log lists.
+// termsMax limits how many entries' terms Value lists for the log.
 const termsMax = 8
 
-// Value returns the value of a variable at a node, or of a field in a message, which may be nil. It returns "" if the node or
-// the message has no such thing.
+// Value formats the item with the given ID: a variable of node n, or a field of message m, which may be nil. It returns
+// "" if neither has a value for it.
 func Value(id string, n *view.Node, m *view.Message) string {
 	value := variable(id, n)
 	if value == nil && m != nil {

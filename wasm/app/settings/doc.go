@@ -1,3 +1,4 @@
-// Package settings saves the user's choices in the browser's storage and applies them at the next visit: the appearance, the
-// speed, the switch beside Next and the progress in the course. They are not part of a run.
+// Package settings saves the user's choices in the browser's storage and applies them at the next visit: the
+// appearance, the speed, whether Next steps by stops or by events, and the progress in the course. They are not part of
+// a run.
 package settings

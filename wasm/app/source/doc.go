@@ -1,5 +1,6 @@
-// Package source is the page's side of the tab Source: it opens the tab, says what the tab must show, and carries out what the
-// tab asks for.
+// Package source connects the model to the Source tab, which shows the lines of etcd/raft that ran in an event. It
+// opens the tab, decides which event the tab shows, and carries out the tab's requests.
 //
-// The tab's own state and picture are in another program, wasm/source, to which package wasm sends the run with package mirror.
+// A separate program, wasm/source, holds the tab's state and draws it. Package wasm sends the run to that program,
+// using wasm/source/mirror.
 package source
