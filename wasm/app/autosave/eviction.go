@@ -79,7 +79,7 @@ func (m *Model) runsOverLimits() (doomed []Summary) {
 		return oldestOverLimit(slices.DeleteFunc(others[readLesson], isOtherLesson), 0)
 	}
 	limits := [kindCount]int{readLesson: math.MaxInt, supersededLesson: runsMax, experiment: experimentsMax, ownRun: runsMax, ownLesson: lessonsMax}
-	if current.kind() != ownLesson { // An own lesson needs no new slot if it supersedes a saved one.
+	if current.kind() != ownLesson { // An own lesson may supersede a saved one, so no slot is freed for it.
 		limits[current.kind()]--
 	}
 	limits[untouchedRun] = limits[ownRun] - len(others[ownRun]) // Untouched runs get the slots that own runs leave.

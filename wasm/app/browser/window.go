@@ -54,7 +54,8 @@ func (w *Window) Read(key string) string {
 	return w.Stored(key)
 }
 
-// ClusterSize returns the number of nodes for a new cluster: usual, or on a phone a number that stays legible.
+// ClusterSize returns the number of nodes for a new cluster, given the usual number. On a phone, it returns a number
+// that is small enough for the nodes to be legible.
 func (w *Window) ClusterSize(usual int) int {
 	const phoneNodes = 3
 	if w.Phone && !w.Embedded {

@@ -66,7 +66,7 @@ func (m *Model) IsLoading() bool {
 	return awaitsRun || awaitsList || awaitsReload
 }
 
-// link returns the fragment that opens the location if its saved run is not used, or "".
+// link returns the fragment that opens the location without using its saved run, or "" if there is none.
 func (at Location) link() string {
 	if at.Page == intro.Link || at.Page == "" {
 		return at.Page

@@ -20,8 +20,8 @@ type leftCluster struct {
 }
 
 // goToFreePlay switches to free play. From the introduction, a lesson or a challenge, it resumes the user's own run, or
-// starts a fresh cluster if there is none. An untouched run is also replaced by an own run. Otherwise, or if the user
-// is editing a lesson, it normally keeps the current run.
+// starts a fresh cluster if there is none. It also replaces an untouched run with an own run, if there is one.
+// Otherwise, or if the user is editing a lesson, it keeps the current run (but see hasUnusedLargeCluster).
 func (m *Model) goToFreePlay() error { return m.freePlayOneOf(m.autosave.OwnRuns()) }
 
 // openPlayLink is like goToFreePlay, but in an iframe it opens no saved run, which might be another iframe's work.

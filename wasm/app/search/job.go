@@ -48,7 +48,7 @@ type Job struct {
 	saved  []byte // the run on the page, serialised for the workers
 	shards []shard
 
-	unchecked int    // the number of runs in which a safety check was disabled or inconclusive
+	unchecked int    // the number of runs in which a check was disabled or inconclusive
 	reason    string // which check that was, and why
 }
 
