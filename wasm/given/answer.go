@@ -64,7 +64,7 @@ func (q Question) decide() (Answer, []reign) {
 	if plan := s.findPlan(); plan != nil {
 		return Answer{Verdict: Yes, Sentence: q.caveat(plan, s.lastTerm)}, plan
 	}
-	if o := refute(q.Logs, moment{s.horizon(), firstNodes(q.Typed)}); o != nil {
+	if o := refute(q.Logs, termEnd{s.horizon(), firstNodes(q.Typed)}); o != nil {
 		return o.answer(), nil
 	}
 	return Answer{Sentence: say.Text("Glassraft found neither a run nor a reason why there is none.")}, nil
@@ -78,7 +78,7 @@ func (q Question) caveat(plan []reign, lastTerm core.Term) string {
 	switch {
 	case i < 0:
 		return ""
-	case refute(q.Logs, moment{lastTerm, firstNodes(q.Typed)}) != nil:
+	case refute(q.Logs, termEnd{lastTerm, firstNodes(q.Typed)}) != nil:
 		return say.Fill("With {nodes} nodes, these logs need a leader after term {term} that left no entry of its own.",
 			len(q.Logs), lastTerm)
 	}

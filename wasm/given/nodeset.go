@@ -14,19 +14,19 @@ type nodeSet uint16
 // firstNodes returns the set of the first n nodes.
 func firstNodes(n int) nodeSet { return 1<<n - 1 }
 
-func only(node int) nodeSet { return 1 << node }
+func singleton(node int) nodeSet { return 1 << node }
 
 // nodesWhere returns the nodes whose logs match a predicate.
 func nodesWhere(logs []Log, matches func(Log) bool) (set nodeSet) {
 	for node, log := range logs {
 		if matches(log) {
-			set |= only(node)
+			set |= singleton(node)
 		}
 	}
 	return set
 }
 
-func (s nodeSet) has(node int) bool { return s&only(node) != 0 }
+func (s nodeSet) has(node int) bool { return s&singleton(node) != 0 }
 
 func (s nodeSet) size() int { return bits.OnesCount16(uint16(s)) }
 

@@ -17,8 +17,8 @@ const (
 	TextBytesMax = 8 << 10
 )
 
-// usualNodes is the least size of a cluster unless the reader sets one. Slides often show two logs of many.
-const usualNodes = 3
+// defaultNodesMin is the least size of a cluster unless the reader sets one. Slides often show two logs of many.
+const defaultNodesMin = 3
 
 // Question is a cluster's logs, as somebody has written them down.
 type Question struct {
@@ -45,7 +45,7 @@ func Parse(text string, nodes int) (Question, error) {
 		return Question{}, err
 	}
 	if nodes == 0 {
-		nodes = max(len(rows), usualNodes)
+		nodes = max(len(rows), defaultNodesMin)
 	}
 	if nodes < len(rows) || nodes > NodesMax {
 		return Question{}, say.Error("A cluster with these logs has at least {least} and at most {most} nodes.", len(rows), NodesMax)

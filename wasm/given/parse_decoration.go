@@ -81,10 +81,10 @@ func stripHeader(rows []row, isMarkdown bool) ([]row, error) {
 	}
 	isHeader := isMarkdown && !first.hasFirstCell()
 	if rows[1].hasLabel() {
-		isHeading := namesNodes || first.namesIndexes() || isOneOf(first.label, "entry position")
+		isHeading := namesNodes || first.isIndexHeading() || isOneOf(first.label, "entry position")
 		isHeader = isHeading || !first.hasLabel()
 	} else if first.hasLabel() { // In a table, the column below the label holds no terms.
-		isHeader = first.namesIndexes() && !first.line.has("|\t")
+		isHeader = first.isIndexHeading() && !first.line.has("|\t")
 	}
 	cells := splitLog(first.terms.trimLeft("#,"), style{})
 	isHeader = isHeader && len(cells) > 0 && every(cells, entry.isPlain)

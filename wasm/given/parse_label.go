@@ -50,7 +50,7 @@ func isRoleWord(word string) bool {
 	return hasLetter || isOneOf(stemOf(word), roles+" l f 领导人 领导者 跟随者 候选人")
 }
 
-func (n name) namesIndexes() bool {
+func (n name) isIndexHeading() bool {
 	isInLabel := func(word string) bool { return strings.Contains(strings.Join(n.words, " "), word) }
 	return slices.ContainsFunc(strings.Fields("index indices idx slot 索引 下标 序号"), isInLabel)
 }
@@ -64,14 +64,14 @@ func splitAtLabels(line span) []row {
 	}
 	for rest := first.terms; rest.kinds != ""; rest = rest.from(rest.find(spaces + ",")) {
 		rest = rest.trimLeft(spaces + ",")
-		if rest.trimLeft("(").beginsWith("w") && rowOf(rest).isLike(first) {
+		if rest.trimLeft("(").beginsWith("w") && rowOf(rest).hasLabelLike(first) {
 			return append([]row{rowOf(first.line.to(len(first.line.kinds) - len(rest.kinds)))}, splitAtLabels(rest)...)
 		}
 	}
 	return []row{first}
 }
 
-func (r row) isLike(first row) bool {
+func (r row) hasLabelLike(first row) bool {
 	sign := func(r row) string {
 		return strings.Trim(r.line.kinds[len(r.line.kinds)-len(r.terms.kinds)-1:][:1], "wn, ")
 	}
@@ -81,8 +81,8 @@ func (r row) isLike(first row) bool {
 	return isMarkedAlike && (isInSeries || first.isRole && isNode)
 }
 
-// namesSeveral reports whether a label is like S3-5, "A and B", "Node 2, Node 3" or Followers.
-func (r row) namesSeveral() bool {
+// namesSeveralNodes reports whether a label is like S3-5, "A and B", "Node 2, Node 3" or Followers.
+func (r row) namesSeveralNodes() bool {
 	for i := 1; i < len(r.words); i++ {
 		left, right := r.words[i-1], r.words[i]
 		isRange := stemOf(left) != left && stemOf(right) == ""
@@ -101,7 +101,7 @@ func checkLabels(rows []row) error {
 	if !slices.ContainsFunc(rows, row.hasLabel) {
 		return nil
 	}
-	if i := slices.IndexFunc(rows, row.namesSeveral); i >= 0 {
+	if i := slices.IndexFunc(rows, row.namesSeveralNodes); i >= 0 {
 		return say.Error("“{label}” names several nodes. Write one line for each node.", quote(rows[i].label))
 	}
 	for i, r := range rows {
@@ -112,7 +112,7 @@ func checkLabels(rows []row) error {
 		switch {
 		case !r.hasLabel():
 			return say.Error("“{line}” has no label, but other logs do. A line break, slash or semicolon starts a new log, and indexes begin at 1.", quote(r.line))
-		case !r.fits(rows):
+		case !r.looksLikeLog(rows):
 			return say.Error("“{line}” doesn't fit the other lines. Remove it if it isn't a log. Otherwise label all logs alike, with - for an empty one.", quote(r.line))
 		case isRepeated && !mayRepeat:
 			return say.Error("Two logs have the label “{label}”. Write one for each node.", quote(r.label))
@@ -121,8 +121,8 @@ func checkLabels(rows []row) error {
 	return nil
 }
 
-// fits reports whether a labelled row is a log like the others, rather than a title or a variable.
-func (r row) fits(rows []row) bool {
+// looksLikeLog reports whether a labelled row is a log like the others, rather than a title or a variable.
+func (r row) looksLikeLog(rows []row) bool {
 	alike, unlike := 0, 0
 	for _, other := range rows {
 		isRole := slices.ContainsFunc(other.words, isRoleWord)

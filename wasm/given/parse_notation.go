@@ -27,7 +27,7 @@ func matchNotation(rows []row, expected style) (model entry, column int, err err
 	if err != nil || !model.isValid() {
 		return model, 0, err
 	}
-	column, err = findTerms(slices.DeleteFunc(entries, entry.isBlank), model)
+	column, err = findTermColumn(slices.DeleteFunc(entries, entry.isBlank), model)
 	return model, column, cmp.Or(modelRow.checkModel(model, len(rows)), err)
 }
 
@@ -62,8 +62,8 @@ func (r row) checkModel(model entry, rowCount int) error {
 	return nil
 }
 
-// findTerms returns which of each entry's numbers is the term. If two unnamed numbers both count from 1, they are equal.
-func findTerms(entries []entry, model entry) (column int, err error) {
+// findTermColumn returns which of each entry's numbers is the term. If two unnamed numbers both count from 1, they are equal.
+func findTermColumn(entries []entry, model entry) (column int, err error) {
 	if len(model.numbers) == 1 {
 		countsUp := model.index > 1
 		for i, e := range entries[1:] {

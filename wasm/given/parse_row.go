@@ -74,7 +74,7 @@ func cutLabel(line span) (label, terms span) {
 		end = 1
 	case text.has(":=") && text.has(opening): // as in "Node 1 [1:add]"
 		end = strings.IndexAny(text.kinds, opening)
-	case !text.from(end).beginsWith("\t,") && !nameOf(text.to(end)).namesIndexes():
+	case !text.from(end).beginsWith("\t,") && !nameOf(text.to(end)).isIndexHeading():
 		return span{}, line
 	}
 	if text.from(end).beginsWith(",") {
@@ -111,7 +111,7 @@ func (r row) check(rows []row) error {
 		return say.Error("write - for an empty log.")
 	case len(r.line.kinds) >= 3 && isOneOf(r.line.kinds[:3], "--- ___"): // This may be a rule or an empty log.
 		return errNoTerm(r.line)
-	case r.namesIndexes():
+	case r.isIndexHeading():
 		return say.Error("“{line}” is labelled like a row of indexes, which must begin at 1, and stand above labelled logs. If it is a log, use labels like S1.", quote(r.line))
 	case hasEmptyCell:
 		return say.Error("“{text}” has an empty cell. Write _ for an index without an entry.", quote(r.line))

@@ -9,8 +9,8 @@ import (
 	"glassraft/core/script"
 )
 
-// run plays each command as it writes it down, so its script is known to work. After an error it does nothing more.
-type run struct {
+// scriptedRun plays each command as it writes it down, so its script is known to work. After an error it does nothing more.
+type scriptedRun struct {
 	runner   *script.Runner
 	text     strings.Builder
 	everyone nodeSet
@@ -20,7 +20,7 @@ type run struct {
 }
 
 // play carries out a plan on the engine, and checks that it ends safely in the given logs.
-func play(plan []reign, logs []Log, config core.Config, newObserver func() core.Observer) (*run, error) {
+func play(plan []reign, logs []Log, config core.Config, newObserver func() core.Observer) (*scriptedRun, error) {
 	// The plan needs reliable links and the usual options. The chosen ones take over at the end.
 	chosenLink := config.Link
 	config.Link = core.BaseConfig().Link
@@ -31,7 +31,7 @@ func play(plan []reign, logs []Log, config core.Config, newObserver func() core.
 		return nil, err
 	}
 	everyone := firstNodes(len(logs))
-	r := &run{runner: script.NewRunnerIn(h, &script.File{}), everyone: everyone, side: everyone}
+	r := &scriptedRun{runner: script.NewRunnerIn(h, &script.File{}), everyone: everyone, side: everyone}
 	r.runner.Mute()
 	r.text.WriteString(script.Format(config, nil))
 	r.do("log-level none")
@@ -88,7 +88,7 @@ func optionChanges(planned, chosen core.Options) string {
 }
 
 // do writes down a command and plays it.
-func (r *run) do(format string, args ...any) {
+func (r *scriptedRun) do(format string, args ...any) {
 	if r.err != nil {
 		return
 	}
@@ -103,10 +103,12 @@ func (r *run) do(format string, args ...any) {
 	}
 }
 
-func (r *run) comment(format string, args ...any) { fmt.Fprintf(&r.text, "\n# "+format+"\n", args...) }
+func (r *scriptedRun) comment(format string, args ...any) {
+	fmt.Fprintf(&r.text, "\n# "+format+"\n", args...)
+}
 
 // connect lets a group of nodes reach each other, and nobody else.
-func (r *run) connect(group nodeSet) {
+func (r *scriptedRun) connect(group nodeSet) {
 	switch group {
 	case r.side:
 	case r.everyone:
@@ -117,4 +119,4 @@ func (r *run) connect(group nodeSet) {
 	r.side = group
 }
 
-func (r *run) cluster() *core.Cluster { return r.runner.History().Cluster() }
+func (r *scriptedRun) cluster() *core.Cluster { return r.runner.History().Cluster() }

@@ -9,7 +9,7 @@ import (
 )
 
 // playReign plays one term: the election, the older entries, the leader's empty entry, and its writes. Partitions decide who gets what.
-func (r *run) playReign(next reign, before []Log) {
+func (r *scriptedRun) playReign(next reign, before []Log) {
 	leader := idOf(next.leader)
 	emptyEntry := len(before[next.leader]) + 1
 	followers := next.holders(emptyEntry)
@@ -19,14 +19,14 @@ func (r *run) playReign(next reign, before []Log) {
 	r.campaign(next)
 	if followers != r.everyone { // Go only as far as the victory, so that a partition can stop the first append.
 		r.do("stabilize %d", leader)
-		r.do("stabilize %s", (r.everyone &^ only(next.leader)).join(" "))
+		r.do("stabilize %s", (r.everyone &^ singleton(next.leader)).join(" "))
 		r.do("deliver-msgs %d", leader)
 	}
 	waiting := next.stragglers(before)
 	for _, node := range waiting.list() {
 		r.connect(followers | waiting)
 		r.feed(node, next)
-		waiting &^= only(node)
+		waiting &^= singleton(node)
 	}
 	r.connect(followers)
 	if next.leavesNoEntry() {
@@ -48,7 +48,7 @@ func (r *run) playReign(next reign, before []Log) {
 }
 
 // campaign makes the next leader a candidate in its term, within reach of all nodes.
-func (r *run) campaign(next reign) {
+func (r *scriptedRun) campaign(next reign) {
 	if r.err != nil {
 		return
 	}
@@ -62,7 +62,7 @@ func (r *run) campaign(next reign) {
 		r.do("restart %d", node.ID())
 	}
 	for term := node.Saved().Vote.Term + 1; term < next.term; term++ { // Nobody wins these terms.
-		r.connect(only(next.leader))
+		r.connect(singleton(next.leader))
 		r.do("campaign %d", node.ID())
 		if r.everyone.size() > 1 { // A single node would win.
 			r.do("stabilize")
@@ -73,7 +73,7 @@ func (r *run) campaign(next reign) {
 }
 
 // feed delivers the leader's messages to a straggler one by one, until its log is as long as planned. A plan only ever extends logs.
-func (r *run) feed(straggler int, next reign) {
+func (r *scriptedRun) feed(straggler int, next reign) {
 	for r.err == nil {
 		leader := r.cluster().Nodes()[next.leader]
 		follower := r.cluster().Nodes()[straggler]
@@ -97,14 +97,14 @@ func (r *run) feed(straggler int, next reign) {
 
 // holders returns the leader, and the nodes that get its own entry at an index.
 func (r reign) holders(index int) nodeSet {
-	return only(r.leader) | nodesWhere(r.after, func(log Log) bool { return log.lastTerm() == r.term && len(log) >= index })
+	return singleton(r.leader) | nodesWhere(r.after, func(log Log) bool { return log.lastTerm() == r.term && len(log) >= index })
 }
 
 // stragglers returns the nodes that get older entries from the leader, but none of its own.
 func (r reign) stragglers(before []Log) (set nodeSet) {
 	for node, log := range r.after {
 		if log.lastTerm() < r.term && len(log) > len(before[node]) {
-			set |= only(node)
+			set |= singleton(node)
 		}
 	}
 	return set

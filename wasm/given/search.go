@@ -33,30 +33,30 @@ type reign struct {
 // leavesNoEntry reports whether the leader only passes on older entries.
 func (r reign) leavesNoEntry() bool { return r.after[r.leader].lastTerm() < r.term }
 
-// moment is the end of a term. The bound nodes have their given entries up to that term, and the others have none.
-type moment struct {
+// termEnd is the end of a term. The bound nodes have their given entries up to that term, and the others have none.
+type termEnd struct {
 	term  core.Term
 	bound nodeSet
 }
 
-// defeat is an election that the logs need, but that too many nodes would have refused.
-type defeat struct {
+// lostElection is an election that the logs need, but that too many nodes would have refused.
+type lostElection struct {
 	reign
 	refusers nodeSet
 }
 
 type search struct {
-	logs       []Log
-	lenient    bool
-	leaderLogs map[core.Term]Log // for each term that has entries, the log up to the last of them
-	lastTerm   core.Term         // the highest term in the logs
-	plans      map[moment][]reign
-	defeat     *defeat // the one in the earliest term, with the fewest refusers
+	logs        []Log
+	lenient     bool
+	leaderLogs  map[core.Term]Log // for each term that has entries, the log up to the last of them
+	lastTerm    core.Term         // the highest term in the logs
+	plans       map[termEnd][]reign
+	closestLoss *lostElection // the one in the earliest term, with the fewest refusers
 }
 
 // newSearch prepares a search for logs that have passed checkShape.
 func newSearch(logs []Log) *search {
-	s := &search{logs: logs, leaderLogs: map[core.Term]Log{}, plans: map[moment][]reign{}}
+	s := &search{logs: logs, leaderLogs: map[core.Term]Log{}, plans: map[termEnd][]reign{}}
 	for _, log := range logs {
 		s.lastTerm = max(s.lastTerm, log.lastTerm())
 		for i, term := range log {
@@ -75,7 +75,7 @@ func (s *search) horizon() core.Term { return s.lastTerm + core.Term(len(s.logs)
 // findPlan returns a plan that ends in the logs, in the earliest possible term. It returns nil if it finds none.
 func (s *search) findPlan() []reign {
 	for term := s.lastTerm; term <= s.horizon(); term++ {
-		if plan := s.planFor(moment{term, firstNodes(len(s.logs))}); plan != nil {
+		if plan := s.planFor(termEnd{term, firstNodes(len(s.logs))}); plan != nil {
 			return plan
 		}
 	}
@@ -84,17 +84,17 @@ func (s *search) findPlan() []reign {
 
 // refute returns why no run has the logs of the bound nodes at a moment, whatever the other nodes have. It returns nil if there
 // may be such a run.
-func refute(logs []Log, at moment) *objection {
+func refute(logs []Log, at termEnd) *objection {
 	s := newSearch(logs)
 	s.lenient = true
 	if s.planFor(at) != nil {
 		return nil
 	}
-	return s.defeat.objection()
+	return s.closestLoss.objection()
 }
 
 // planFor returns the shortest plan that leads to a moment, or nil if there is none.
-func (s *search) planFor(at moment) []reign {
+func (s *search) planFor(at termEnd) []reign {
 	if at.term == 0 {
 		return []reign{}
 	}
@@ -103,14 +103,14 @@ func (s *search) planFor(at moment) []reign {
 	}
 	var best []reign
 	if s.leaderLogs[at.term] == nil {
-		best = s.planFor(moment{at.term - 1, at.bound}) // Nobody wins this term.
+		best = s.planFor(termEnd{at.term - 1, at.bound}) // Nobody wins this term.
 	}
 	for _, r := range s.reignsEndingAt(at) {
 		if !s.holdElection(r, at.bound) {
 			continue
 		}
-		freed := nodesWhere(r.after, r.after[r.leader].hasPrefix) &^ only(r.leader)
-		earlier := s.planFor(moment{at.term - 1, at.bound &^ freed})
+		freed := nodesWhere(r.after, r.after[r.leader].hasPrefix) &^ singleton(r.leader)
+		earlier := s.planFor(termEnd{at.term - 1, at.bound &^ freed})
 		if earlier != nil && (best == nil || len(earlier)+1 < len(best)) {
 			best = append(slices.Clip(earlier), r)
 		}
@@ -120,7 +120,7 @@ func (s *search) planFor(at moment) []reign {
 }
 
 // reignsEndingAt returns a reign for each log that the term's leader may have had.
-func (s *search) reignsEndingAt(at moment) (reigns []reign) {
+func (s *search) reignsEndingAt(at termEnd) (reigns []reign) {
 	logs := make([]Log, len(s.logs))
 	for _, node := range at.bound.list() {
 		logs[node] = s.logs[node].upTo(at.term)
@@ -146,9 +146,9 @@ func (s *search) holdElection(r reign, bound nodeSet) bool {
 	if len(s.logs)-refusers.size() >= majorityOf(len(s.logs)) {
 		return true
 	}
-	lost := &defeat{r, refusers}
-	if !r.leavesNoEntry() && (s.defeat == nil || lost.cameCloserThan(s.defeat)) {
-		s.defeat = lost
+	lost := &lostElection{r, refusers}
+	if !r.leavesNoEntry() && (s.closestLoss == nil || lost.cameCloserThan(s.closestLoss)) {
+		s.closestLoss = lost
 	}
 	return false
 }
@@ -165,7 +165,7 @@ func (s *search) withVanishedEntry(log Log, election core.Term) Log {
 }
 
 // cameCloserThan reports whether the search got further back before d than before another defeat, or lacked fewer votes.
-func (d *defeat) cameCloserThan(other *defeat) bool {
+func (d *lostElection) cameCloserThan(other *lostElection) bool {
 	if d.term != other.term {
 		return d.term < other.term
 	}
@@ -174,7 +174,7 @@ func (d *defeat) cameCloserThan(other *defeat) bool {
 
 // objection marks the term's first entry, and the last entry that each refuser had. The sentence counts the refusers instead of
 // naming them, because other nodes may have had those logs at the time.
-func (d *defeat) objection() *objection {
+func (d *lostElection) objection() *objection {
 	cells := []Cell{cellOf(d.leader, slices.Index(d.after[d.leader], d.term))}
 	for _, node := range d.refusers.list() {
 		cells = append(cells, cellOf(node, len(d.after[node])-1))
