@@ -57,7 +57,7 @@ func (m *Model) OpenLink(fragment string) error {
 	}
 	m.set(FieldPoint, point)
 	m.set(FieldLogs, text)
-	m.followLogs()
+	m.adjustSize()
 	m.isSizeSet = nodes != m.Size()
 	m.set(FieldNodes, strconv.Itoa(nodes))
 	m.open()

@@ -37,7 +37,7 @@ func (f form) drawAnswers(parent string) {
 	card := f.Add(column, column+".card", "div", "class", "questions")
 	if answer == nil {
 		for i, question := range []say.Text{askExist, askWinners, askSafe} {
-			f.ask(card, strconv.Itoa(i), question, given.Unknown, false)
+			f.addQuestion(card, strconv.Itoa(i), question, given.Unknown, false)
 		}
 		f.Text(card, card+".show", "button", "Show the answers", "type", "button",
 			"data-act", string(action.ShowAnswers), "data-testid", string(action.ShowAnswers))
@@ -51,8 +51,8 @@ func (f form) drawAnswers(parent string) {
 	f.Text(column, column+".assumptions", "p", given.Assumptions, "class", "hint")
 }
 
-// ask begins the part of the card that answers a question, and returns its key.
-func (f form) ask(card, name string, question say.Text, verdict given.Verdict, standsOut bool) string {
+// addQuestion begins the part of the card that answers a question, and returns its key.
+func (f form) addQuestion(card, name string, question say.Text, verdict given.Verdict, standsOut bool) string {
 	look := verdicts[verdict]
 	key := f.Add(card, card+"."+name, "div", "class", look.class+ui.When(standsOut, " stands-out"), "data-testid", "given-"+name)
 	mark := f.Add(key, key+".mark", "span", "class", "verdict-mark "+look.class, "aria-hidden", "true")
@@ -64,7 +64,7 @@ func (f form) ask(card, name string, question say.Text, verdict given.Verdict, s
 }
 
 func (f form) drawVerdict(card string, a *given.Answer) {
-	key := f.ask(card, "exist", askExist, a.Verdict, a.Sentence != "")
+	key := f.addQuestion(card, "exist", askExist, a.Verdict, a.Sentence != "")
 	word := verdicts[a.Verdict].word
 	if a.Verdict == given.Yes && a.Sentence != "" {
 		word = say.Text("Yes, but")
@@ -87,7 +87,7 @@ func termNames(logs []given.Log) string {
 }
 
 func (f form) drawWinners(card string, a *given.Answer) {
-	key := f.ask(card, "winners", askWinners, given.Yes, a.Sentence == "")
+	key := f.addQuestion(card, "winners", askWinners, given.Yes, a.Sentence == "")
 	f.drawCondition(key)
 	f.drawCandidates(key, a.Winners)
 	if len(a.Losers) > 0 {
@@ -113,7 +113,7 @@ func (f form) drawCandidates(parent string, groups []given.Candidates) {
 }
 
 func (f form) drawSafe(card string, safe given.Log) {
-	key := f.ask(card, "safe", askSafe, given.Yes, false)
+	key := f.addQuestion(card, "safe", askSafe, given.Yes, false)
 	f.drawCondition(key)
 	if len(safe) == 0 {
 		f.Text(key, key+".sentence", "p", "No entry is safe yet.")

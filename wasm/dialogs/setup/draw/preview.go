@@ -14,7 +14,7 @@ import (
 
 // The preview's measures. It scales with the type, and its rows are as high as the lines of the text box.
 const (
-	typeSize    = 14.0
+	fontSize    = 14.0
 	namesWidth  = 24.0
 	inset       = 3.0 // for the marks of the first column
 	headHeight  = 26.0
@@ -48,7 +48,7 @@ func (f form) drawPreview(parent string) {
 	frame := f.Add(parent, "setup.preview", "div", "class", "sideways"+ui.When(columns > shortColumnsMax, " long-logs"),
 		"tabindex", "0", "role", "img", "aria-label", ui.Semicolons(spoken...), "data-testid", "given-preview")
 	addPart := func(key string, width float64) string {
-		return f.Add(frame, frame+key, "svg:svg", "viewBox", fmt.Sprint("0 0 ", width, end.Y+margin), "width", ui.Coord(width/typeSize)+"em")
+		return f.Add(frame, frame+key, "svg:svg", "viewBox", fmt.Sprint("0 0 ", width, end.Y+margin), "width", ui.Coord(width/fontSize)+"em")
 	}
 	names := addPart(".names", namesWidth) // They stay in view while the logs scroll.
 	svg := addPart(".svg", end.X+margin)
@@ -71,16 +71,16 @@ func (f form) drawPreview(parent string) {
 
 func (f form) drawLog(names, svg string, row int, log given.Log) {
 	name := core.NodeID(row + 1).String()
-	key := f.Label(names, svg+"."+name, name, stage.Pixel{X: 9, Y: centre(row, 0).Y}, typeSize, "")
+	key := f.Label(names, svg+"."+name, name, stage.Pixel{X: 9, Y: centre(row, 0).Y}, fontSize, "")
 	if len(log) == 0 {
-		f.Label(svg, key+".empty", "–", centre(row, 0), typeSize, "index")
+		f.Label(svg, key+".empty", "–", centre(row, 0), fontSize, "index")
 	}
 	for column, term := range log {
 		at := centre(row, column)
 		cell := f.Add(svg, key+"."+strconv.Itoa(column), "svg:g", "class", "typed "+ui.TermClass(term))
 		f.RoundedBox(cell, cell+".box", "", stage.BoxAround(at, 21, 24), 4)
 		if term != given.Gap {
-			f.Label(cell, cell+".term", fmt.Sprint(term), at, typeSize, "")
+			f.Label(cell, cell+".term", fmt.Sprint(term), at, fontSize, "")
 		}
 	}
 }
