@@ -103,9 +103,9 @@ func (m *Model) finishIfComplete(lesson string) {
 
 // question is a step that asks one.
 type question struct {
-	number int // from 1
-	name   string
-	lesson string // see script.Ask
+	stepNumber int // from 1
+	stepName   string
+	lesson     string // see script.Ask
 }
 
 // questions parses a lesson, and returns its questions.
@@ -130,8 +130,8 @@ func (m *Model) questions(lesson string) (list []question) {
 // Unanswered returns the numbers of the steps, from 1, whose questions the reader has never answered. It parses the lesson.
 func (m *Model) Unanswered(lesson string) (steps []int) {
 	for _, q := range m.questions(lesson) {
-		if !m.hasAchieved(lesson + answeredInfix + q.name) {
-			steps = append(steps, q.number)
+		if !m.hasAchieved(lesson + answeredInfix + q.stepName) {
+			steps = append(steps, q.stepNumber)
 		}
 	}
 	return steps
@@ -144,7 +144,7 @@ func (m *Model) Unanswered(lesson string) (steps []int) {
 func (m *Model) ResumeStep(lesson string, steps int) int {
 	r, opened := m.ProgressIn(lesson)
 	switch {
-	case m.hasResult(lesson):
+	case m.hasEndedAttempt(lesson):
 		return steps
 	case m.hasAttempt(lesson) && r.Steps == steps:
 		return r.Step
@@ -161,8 +161,8 @@ func (m *Model) ResumeStep(lesson string, steps int) int {
 	}
 	step := 1
 	for _, q := range m.questions(lesson) {
-		if m.hasAchieved(lesson + answeredInfix + q.name) {
-			step = q.number
+		if m.hasAchieved(lesson + answeredInfix + q.stepName) {
+			step = q.stepNumber
 		}
 	}
 	return step

@@ -67,7 +67,7 @@ func (m *Model) items() []Item {
 		item.Answered = min(len(m.achievedWith(l.Name+answeredInfix)), l.Questions)
 		item.TaskSolved = m.hasAchieved(l.Name + taskSuffix)
 		_, item.ChallengeSolved = m.SolvedIn(l.Challenge)
-		if m.hasResult(l.Name) {
+		if m.hasEndedAttempt(l.Name) {
 			item.Score = m.Score(l.Name)
 		}
 	}
@@ -113,7 +113,7 @@ func (m *Model) shownChapter() string {
 	if m.chapterChosen {
 		return m.openChapter
 	}
-	if from := m.startingAt(m.lastLesson); from != nil {
+	if from := m.lessonsFrom(m.lastLesson); from != nil {
 		return from[0].Chapter
 	}
 	return m.Path().Next.Chapter

@@ -39,8 +39,8 @@ type Model struct {
 	achievements        []string // sorted; see achievements.go
 	encodedAchievements string   // cached result of EncodeAchievements
 
-	progress map[string]Progress // the reader's progress, by lesson name
-	encoded  string              // cached result of EncodeProgress
+	progress        map[string]Progress // the reader's progress, by lesson name
+	encodedProgress string              // cached result of EncodeProgress
 }
 
 // File is the result of a browser.FetchFile request: the file's content or an error.

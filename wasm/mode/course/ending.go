@@ -10,7 +10,7 @@ import (
 
 // EndsPath reports whether a lesson is the last one of the one-hour path.
 func (m *Model) EndsPath(name string) bool {
-	from := m.startingAt(name)
+	from := m.lessonsFrom(name)
 	return from != nil && from[0].IsShort && !slices.ContainsFunc(from[1:], func(l web.Lesson) bool { return l.IsShort })
 }
 
@@ -41,14 +41,14 @@ func (m *Model) Ending() (e Ending) {
 		}
 		challenges = append(challenges, m.Challenge(l.Challenge))
 		for _, q := range m.questions(l.Name) {
-			wasRight, wasWrong := m.hasAchieved(l.Name+rightInfix+q.name), m.hasAchieved(l.Name+wrongInfix+q.name)
+			wasRight, wasWrong := m.hasAchieved(l.Name+rightInfix+q.stepName), m.hasAchieved(l.Name+wrongInfix+q.stepName)
 			switch {
 			case !wasRight && !wasWrong:
 				continue
 			case !wasWrong:
 				e.Right++
 			case !wasRight:
-				e.Missed = append(e.Missed, Question{Link(l.Name, q.name), l.Title, textOfStep(l, q.number)})
+				e.Missed = append(e.Missed, Question{Link(l.Name, q.stepName), l.Title, textOfStep(l, q.stepNumber)})
 			}
 			e.Answered++
 		}

@@ -9,7 +9,7 @@ import (
 // NextLesson returns the lesson to take after a lesson: the next one on the one-hour path, if both are on that path, and
 // otherwise the next one of the course. After the last lesson, it returns the zero value.
 func (m *Model) NextLesson(name string) web.Lesson {
-	from := m.startingAt(name)
+	from := m.lessonsFrom(name)
 	if len(from) < 2 {
 		return web.Lesson{}
 	}
@@ -22,7 +22,7 @@ func (m *Model) NextLesson(name string) web.Lesson {
 // SkippedLesson returns the lesson that follows a lesson in its chapter, if NextLesson skips it. Otherwise it returns the
 // zero value.
 func (m *Model) SkippedLesson(name string) web.Lesson {
-	from := m.startingAt(name)
+	from := m.lessonsFrom(name)
 	if len(from) < 2 || from[1].Chapter != from[0].Chapter || from[1].Name == m.NextLesson(name).Name {
 		return web.Lesson{}
 	}
@@ -31,14 +31,14 @@ func (m *Model) SkippedLesson(name string) web.Lesson {
 
 // Lesson returns the lesson with a name, or the zero value if there is none or the lessons are not loaded.
 func (m *Model) Lesson(name string) web.Lesson {
-	if from := m.startingAt(name); from != nil {
+	if from := m.lessonsFrom(name); from != nil {
 		return from[0]
 	}
 	return web.Lesson{}
 }
 
-// startingAt returns a lesson and all that follow it, or nil if there is no such lesson.
-func (m *Model) startingAt(name string) []web.Lesson {
+// lessonsFrom returns a lesson and all that follow it, or nil if there is no such lesson.
+func (m *Model) lessonsFrom(name string) []web.Lesson {
 	if i := slices.IndexFunc(m.Lessons, func(l web.Lesson) bool { return l.Name == name }); i >= 0 {
 		return m.Lessons[i:]
 	}
@@ -60,7 +60,7 @@ type Path struct {
 // Path returns the one-hour path. It is empty until the lessons are loaded.
 func (m *Model) Path() Path {
 	var p Path
-	all, onward := m.items(), 0
+	all, afterLastRead := m.items(), 0
 	p.Started = m.Latest != ""
 	for _, l := range all {
 		if !l.IsShort {
@@ -70,9 +70,9 @@ func (m *Model) Path() Path {
 		p.Started = p.Started || l.Started()
 		switch {
 		case l.Done:
-			p.Done, onward = p.Done+1, len(p.Lessons)+1
+			p.Done, afterLastRead = p.Done+1, len(p.Lessons)+1
 		case l.Read: // Only its questions are left.
-			p.MinutesLeft, onward = p.MinutesLeft+1, len(p.Lessons)+1
+			p.MinutesLeft, afterLastRead = p.MinutesLeft+1, len(p.Lessons)+1
 		case l.Started():
 			p.MinutesLeft += l.Minutes - l.Minutes*(l.Step-1)/l.Steps
 		default:
@@ -80,9 +80,9 @@ func (m *Model) Path() Path {
 		}
 		p.Lessons = append(p.Lessons, l)
 	}
-	unfinished := slices.DeleteFunc(slices.Clone(all), func(l Item) bool { return l.Name != m.Latest || l.Read })
+	inProgress := slices.DeleteFunc(slices.Clone(all), func(l Item) bool { return l.Name != m.Latest || l.Read })
 	// Lessons that the reader has skipped, or whose questions they have, come after the rest of the path.
-	for _, l := range slices.Concat(unfinished, p.Lessons[onward:], p.Lessons, all) {
+	for _, l := range slices.Concat(inProgress, p.Lessons[afterLastRead:], p.Lessons, all) {
 		if !l.Done {
 			p.Next = l
 			break

@@ -74,12 +74,12 @@ func (m *Model) Find(at Place, window *browser.Window) (*web.Lesson, Place, erro
 		at.Name, at.Step = q.Lesson, q.Anchor
 	}
 	for i, l := range m.Lessons {
-		step, was := at.Step, l.Name == at.Name || at.Name == "" && !at.Link
-		if !was {
-			step, was = matchesOldName(l, at)
+		step, matches := at.Step, l.Name == at.Name || at.Name == "" && !at.Link
+		if !matches {
+			step, matches = matchesOldName(l, at)
 		}
-		if was {
-			return &m.Lessons[i], Place{l.Name, successor(l, step), at.Link, at.Question}, nil
+		if matches {
+			return &m.Lessons[i], Place{l.Name, replacementStep(l, step), at.Link, at.Question}, nil
 		}
 	}
 	if at.Link {
@@ -90,8 +90,8 @@ func (m *Model) Find(at Place, window *browser.Window) (*web.Lesson, Place, erro
 
 func (m *Model) lacksQuestions(at Place) bool { return at.Question != "" && len(m.Questions) == 0 }
 
-// successor returns the step that has taken over from one that a lesson no longer has. It returns any other step as it is.
-func successor(l web.Lesson, step string) string {
+// replacementStep returns the step that has taken over from one that a lesson no longer has. It returns any other step as it is.
+func replacementStep(l web.Lesson, step string) string {
 	for _, word := range strings.Fields(l.Was) {
 		if now, is := strings.CutPrefix(word, "."+step+"="); is {
 			return now

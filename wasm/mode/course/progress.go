@@ -40,12 +40,12 @@ func (m *Model) RecordProgress(name string, r Progress) {
 	if r.Done {
 		m.achieve(name + finishedSuffix)
 	}
-	m.encoded = encodeProgress(m.progress)
+	m.encodedProgress = encodeProgress(m.progress)
 }
 
 // EncodeProgress returns the progress in all lessons as text for the settings: for each lesson,
 // name:step/steps, with a star if it is finished.
-func (m *Model) EncodeProgress() string { return m.encoded }
+func (m *Model) EncodeProgress() string { return m.encodedProgress }
 
 func encodeProgress(progress map[string]Progress) string {
 	var words []string
@@ -98,7 +98,7 @@ func (m *Model) migrateProgress() {
 			}
 		}
 	}
-	m.progress, m.encoded = progress, encodeProgress(progress)
+	m.progress, m.encodedProgress = progress, encodeProgress(progress)
 }
 
 // matchingStep returns the step of a lesson that matches a step of one that was merged into it, and its number of steps.

@@ -82,17 +82,17 @@ type Miss struct {
 func (m *Model) Score(quiz string) (s Score) {
 	for _, q := range m.questions(quiz) {
 		s.Questions++
-		if v := m.Verdict(quiz, q.name); v == Right {
+		if v := m.Verdict(quiz, q.stepName); v == Right {
 			s.Right++
 		} else {
-			s.Missed = append(s.Missed, Miss{Number: s.Questions, Step: q.number, Verdict: v, Lesson: q.lesson})
+			s.Missed = append(s.Missed, Miss{Number: s.Questions, Step: q.stepNumber, Verdict: v, Lesson: q.lesson})
 		}
 	}
 	return s
 }
 
-// hasResult reports whether an attempt has ended: the reader left the quiz at its last step, or every verdict is final.
-func (m *Model) hasResult(quiz string) bool {
+// hasEndedAttempt reports whether an attempt has ended: the reader left the quiz at its last step, or every verdict is final.
+func (m *Model) hasEndedAttempt(quiz string) bool {
 	r, opened := m.ProgressIn(quiz)
 	isOpen := func(q Miss) bool { return !q.Verdict.IsFinal() }
 	return m.hasAttempt(quiz) && (opened && r.Step == r.Steps || !slices.ContainsFunc(m.Score(quiz).Missed, isOpen))

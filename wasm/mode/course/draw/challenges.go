@@ -56,9 +56,9 @@ func drawChallengesPage(b *ui.Builder, m *app.Model) {
 // drawChallengesHead draws the title, the player's progress or why there are no challenges, and the big button.
 func drawChallengesHead(b *ui.Builder, m *app.Model, page string, all []course.ChallengeItem) {
 	head := b.Add(page, "challenges.head", "div", "class", "course-head")
-	words := b.Add(head, "challenges.words", "div")
+	heading := b.Add(head, "challenges.words", "div")
 	failure, solved := m.Course.ChallengesError, m.Course.Totals().Challenges
-	b.Text(words, "challenges.title", "h2", "Challenges", "tabindex", "-1", "data-focus", strconv.FormatBool(failure != ""))
+	b.Text(heading, "challenges.title", "h2", "Challenges", "tabindex", "-1", "data-focus", strconv.FormatBool(failure != ""))
 	status := challengesAbout
 	switch {
 	case len(all) == 0:
@@ -72,11 +72,11 @@ func drawChallengesHead(b *ui.Builder, m *app.Model, page string, all []course.C
 		"title", "Open a challenge or a result from a file", "data-act", string(action.OpenFile), "data-testid", string(action.OpenFile))
 	drawCourseBack(b, m, head)
 	if failure != "" {
-		b.Text(words, "challenges.error", "p", say.Fill("The challenges could not be loaded: {error}", failure), "class", "error", "role", "alert", "data-testid", "library-error")
+		b.Text(heading, "challenges.error", "p", say.Fill("The challenges could not be loaded: {error}", failure), "class", "error", "role", "alert", "data-testid", "library-error")
 		b.Text(head, "challenges.retry", "button", "Try again", "type", "button", "class", "primary", "data-act", string(action.Challenges), "data-testid", "course-retry")
 		return
 	}
-	b.Text(words, "challenges.status", "p", status, "role", "status", "data-testid", "challenges-status")
+	b.Text(heading, "challenges.status", "p", status, "role", "status", "data-testid", "challenges-status")
 	for _, c := range all {
 		if !c.Solved {
 			button := addChallengeLink(b, head, c, "challenges-next", "primary")

@@ -57,17 +57,17 @@ func drawCoursePage(b *ui.Builder, m *app.Model) {
 // drawCourseHead draws the title, the reader's progress or why there are no lessons, and the big button.
 func drawCourseHead(b *ui.Builder, m *app.Model, page string, path course.Path) {
 	head := b.Add(page, "course.head", "div", "class", "course-head")
-	words := b.Add(head, "course.words", "div")
+	heading := b.Add(head, "course.words", "div")
 	failed := len(m.Course.Lessons) == 0 && !m.Course.IsLoading()
 	// The title has the focus at first, and gets it back when the button for another try disappears.
-	b.Text(words, "course.title", "h2", "Raft in one hour", "tabindex", "-1", "data-focus", strconv.FormatBool(failed))
+	b.Text(heading, "course.title", "h2", "Raft in one hour", "tabindex", "-1", "data-focus", strconv.FormatBool(failed))
 	switch {
 	case failed:
-		b.Text(words, "course.error", "p", say.Fill("The lessons could not be loaded: {error}", m.Course.Error), "class", "error", "role", "alert", "data-testid", "library-error")
+		b.Text(heading, "course.error", "p", say.Fill("The lessons could not be loaded: {error}", m.Course.Error), "class", "error", "role", "alert", "data-testid", "library-error")
 	case len(m.Course.Lessons) == 0:
-		b.Text(words, "course.status", "p", "Loading the lessons …", "role", "status", "data-testid", "course-status")
+		b.Text(heading, "course.status", "p", "Loading the lessons …", "role", "status", "data-testid", "course-status")
 	default:
-		b.Text(words, "course.status", "p", describePath(path), "role", "status", "data-testid", "course-status")
+		b.Text(heading, "course.status", "p", describePath(path), "role", "status", "data-testid", "course-status")
 	}
 
 	covered := m.Session.Mode().Bookmark()
@@ -137,15 +137,15 @@ func addLessonLink(b *ui.Builder, m *app.Model, parent, key string, l course.Ite
 func drawPath(b *ui.Builder, m *app.Model, page string, path course.Path) {
 	list := b.Add(page, "course.path", "ul", "class", "course-path", "aria-label", "The one-hour path")
 	for i, l := range path.Lessons {
-		stop := b.Add(list, "course.path."+l.Name, "li", "class", ui.When(l.Done, "done"))
-		button := addLessonLink(b, m, stop, stop+".button", l, "path."+l.Name, "aria-current", ui.When(l.Name == path.Next.Name, "step"))
+		item := b.Add(list, "course.path."+l.Name, "li", "class", ui.When(l.Done, "done"))
+		button := addLessonLink(b, m, item, item+".button", l, "path."+l.Name, "aria-current", ui.When(l.Name == path.Next.Name, "step"))
 		drawLessonMark(b, button, l, strconv.Itoa(i+1))
-		b.Text(button, stop+".title", "span", l.Title)
+		b.Text(button, item+".title", "span", l.Title)
 		if l.Started() {
-			b.Text(button, stop+".reached", "span", progressText(l), "class", ui.Either(l.Read && !l.Done, "left", "aside"))
+			b.Text(button, item+".reached", "span", progressText(l), "class", ui.Either(l.Read && !l.Done, "left", "aside"))
 		}
 		if l.ChallengeSolved {
-			b.Text(button, stop+".solved", "span", "challenge solved", "class", "solved")
+			b.Text(button, item+".solved", "span", "challenge solved", "class", "solved")
 		}
 	}
 }

@@ -24,9 +24,9 @@ func drawEnding(b *ui.Builder, m *app.Model) {
 		e := m.Course.Ending()
 		b.Add(ui.RootCourse, page, "div", "class", "course-page course-ending", "data-page", "course", "data-testid", "ending")
 		head := b.Add(page, "ending.head", "div", "class", "course-head")
-		words := b.Add(head, "ending.words", "div")
-		b.Text(words, "ending.title", "h2", "That was Raft.", "tabindex", "-1", "data-focus", "yes")
-		b.Text(words, "ending.idea", "p", say.Fill("{count} lessons, and one idea behind them: any two majorities share a node.", e.Lessons))
+		heading := b.Add(head, "ending.words", "div")
+		b.Text(heading, "ending.title", "h2", "That was Raft.", "tabindex", "-1", "data-focus", "yes")
+		b.Text(heading, "ending.idea", "p", say.Fill("{count} lessons, and one idea behind them: any two majorities share a node.", e.Lessons))
 		drawCourseBack(b, m, head)
 		recaps := b.Add(page, "ending.recaps", "div", "class", "recaps")
 		for _, l := range e.Recaps {
@@ -37,7 +37,7 @@ func drawEnding(b *ui.Builder, m *app.Model) {
 			b.Text(key, key+".title", "h3", l.Recap.Title)
 			b.Text(key, key+".reason", "p", l.Recap.Reason)
 		}
-		drawWaysOn(b, b.Add(page, "ending.ways", "div", "class", "ways-on"), e)
+		drawSuggestions(b, b.Add(page, "ending.ways", "div", "class", "ways-on"), e)
 	})
 }
 
@@ -65,17 +65,17 @@ func drawRing(b *ui.Builder, parent string, still *app.Model) {
 		if to, isOnStage := copies[e.Parent]; isOnStage {
 			copies[e.Key] = b.Add(to, svg+"."+e.Key, e.Tag)
 			b.LastElement().Text = e.Text
-			b.LastElement().Attrs = slices.DeleteFunc(slices.Clone(e.Attrs), isOfControl)
+			b.LastElement().Attrs = slices.DeleteFunc(slices.Clone(e.Attrs), isInteractionAttr)
 		}
 	}
 }
 
-// isOfControl reports whether an attribute lets the user or a test operate an element.
-func isOfControl(a vdom.Attr) bool {
+// isInteractionAttr reports whether an attribute lets the user or a test operate an element.
+func isInteractionAttr(a vdom.Attr) bool {
 	return a.Name == "role" || a.Name == "tabindex" || strings.HasPrefix(a.Name, "aria-") || strings.HasPrefix(a.Name, "data-")
 }
 
-func drawWaysOn(b *ui.Builder, parent string, e course.Ending) {
+func drawSuggestions(b *ui.Builder, parent string, e course.Ending) {
 	way := func(name string, title, text say.Text) (buttons string) {
 		key := b.Add(parent, "ending."+name, "div")
 		b.Text(key, key+".title", "h3", title)
