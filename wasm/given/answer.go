@@ -21,20 +21,21 @@ const (
 // Answer is all that Glassraft can say about a Question.
 type Answer struct {
 	Verdict Verdict
-	// Sentence explains a No or an Unknown. A Yes has one only if its run needs a leader that left no entry.
+	// Sentence explains a No or an Unknown. For a Yes, it is set only if the run has a leader that left no entry.
 	Sentence string
-	Cells    []Cell // the entries that a No is about
+	Cells    []Cell // for a No, the entries that Sentence refers to
 
-	// Only a Yes has the rest.
+	// The remaining fields are set only for a Yes.
 	Winners []Candidates
 	Losers  []Candidates
 	Safe    Log              // the entries that no leader can overwrite
-	Run     *history.History // it ends with every node restarted, and without a leader
+	Run     *history.History // ends with the given logs, every node restarted, and no leader
 	script  string
 }
 
-// Answer decides whether the logs can exist, and plays a run that ends in them. The nodes get the options and links of config only at
-// the end, so the answer doesn't depend on those. The observer must check the run. It returns an error only for a bad config.
+// Answer decides whether the logs can exist and, if so, builds a run that ends with them. The options and link settings
+// of config are applied only at the end of the run, so they don't affect the verdict. newObserver must return an
+// observer that checks safety. Answer returns an error only if config is invalid.
 func (q Question) Answer(config core.Config, newObserver func() core.Observer) (Answer, error) {
 	if err := config.Validate(); err != nil {
 		return Answer{}, err
@@ -55,7 +56,7 @@ func (q Question) Answer(config core.Config, newObserver func() core.Observer) (
 	return answer, nil
 }
 
-// decide returns the verdict with its sentence. A Yes comes with a plan, which has yet to be played.
+// decide returns the verdict and its explanation. For a Yes, it also returns the plan, which has not been executed yet.
 func (q Question) decide() (Answer, []reign) {
 	if o := checkShape(q.Logs); o != nil {
 		return o.answer(), nil
@@ -72,7 +73,8 @@ func (q Question) decide() (Answer, []reign) {
 
 func (o *objection) answer() Answer { return Answer{Verdict: No, Sentence: o.sentence, Cells: o.cells} }
 
-// caveat says that a plan has a leader who left no entry, because a quiz may expect No for such logs. Otherwise it returns "".
+// caveat returns a warning if the plan has a leader that left no entry, and "" otherwise. The author of an exercise may
+// have overlooked that possibility, and expect the answer No.
 func (q Question) caveat(plan []reign, lastTerm core.Term) string {
 	i := slices.IndexFunc(plan, reign.leavesNoEntry)
 	switch {
@@ -85,11 +87,11 @@ func (q Question) caveat(plan []reign, lastTerm core.Term) string {
 	return say.Fill("In the run that Glassraft found, term {term} has a leader that left no entry of its own.", plan[i].term)
 }
 
-// Assumptions is shown once with the answers.
+// Assumptions is the disclaimer that accompanies the answers.
 const Assumptions say.Text = "The answers assume fixed voters, intact disks and all of Raft's rules."
 
-// Condition returns what the winners and the safe entries assume of the nodes without a line, such as "if S3 to S5 are empty".
-// It returns "" if every node has a line.
+// Condition returns the assumption that Answer.Winners and Answer.Safe make about the nodes whose logs were not given,
+// such as "if S3 to S5 are empty". It returns "" if all logs were given.
 func (q Question) Condition() string {
 	first, last := idOf(q.Typed), idOf(len(q.Logs)-1)
 	switch len(q.Logs) - q.Typed {

@@ -2,8 +2,8 @@ package given
 
 import "slices"
 
-// copyEarly changes a plan so that each follower gets each entry as early as the later elections allow. The search leaves
-// nodes empty for as long as it can, which is valid, but looks nothing like a real cluster.
+// copyEarly changes a plan so that followers receive their entries as early as possible without spoiling a later
+// election. The search leaves logs empty for as long as it can, which is valid, but looks nothing like a real cluster.
 func copyEarly(plan []reign, final []Log) {
 	for i, r := range plan {
 		for node, log := range final {

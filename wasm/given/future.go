@@ -10,7 +10,7 @@ import (
 // Candidates are nodes that would each get the same votes in the next election.
 type Candidates struct {
 	Nodes  []core.NodeID
-	Voters []core.NodeID // all that would grant their vote, including the candidate
+	Voters []core.NodeID // the nodes that would grant their vote, including the candidate
 }
 
 // votersFor returns the nodes that would vote for a candidate with this log.
@@ -40,9 +40,10 @@ func findCandidates(logs []Log) (winners, losers []Candidates) {
 
 // findSafe returns the entries that every future leader has, so that none can overwrite them.
 //
-// That can be less than the next winners share. Where their logs fork, a leader can replace a follower's entries after the fork
-// with a single older one. That follower may then vote for a node that can't win now. So this goes through the logs from the most
-// up to date, and stops at the first that can win neither now nor in that way.
+// This can be less than the common prefix of the nodes that can win now. Where their logs diverge, a leader can replace
+// a follower's entries after that point with a single entry of an older term. The follower is then less up to date, and
+// may vote for a node that can't win now. So findSafe visits the logs from most to least up to date, and stops at the
+// first log that can't win, either now or after such a truncation.
 func findSafe(logs []Log) Log {
 	ranked := slices.Clone(logs)
 	slices.SortFunc(ranked, func(a, b Log) int { return votersFor(logs, b).size() - votersFor(logs, a).size() })
@@ -59,7 +60,8 @@ func findSafe(logs []Log) Log {
 	return safe
 }
 
-// UnsafeMajority returns a sentence if a majority has the same entry after the safe ones, as in Figure 8. Otherwise it returns "".
+// UnsafeMajority returns an explanation if the first entry after the safe prefix is on a majority but can still be
+// overwritten, as in Figure 8 of the Raft paper. Otherwise it returns "".
 func (q Question) UnsafeMajority(safe Log) string {
 	index := len(safe) + 1
 	for _, log := range q.Logs {

@@ -9,10 +9,10 @@ import (
 // Log holds the terms of a node's entries, from index 1.
 type Log []core.Term
 
-// Gap stands in a Log for an index without an entry.
+// Gap marks an index at which a Log has no entry.
 const Gap core.Term = 0
 
-// Cell is the place of an entry in the given logs.
+// Cell identifies one entry of the given logs.
 type Cell struct {
 	Node  core.NodeID
 	Index core.Index
@@ -45,7 +45,7 @@ func (l Log) isAheadOf(candidate Log) bool {
 	return len(l) > len(candidate)
 }
 
-// upTo returns the entries of a term and of all earlier ones.
+// upTo returns the prefix of l whose terms are at most term.
 func (l Log) upTo(term core.Term) Log {
 	n, _ := slices.BinarySearch(l, term+1)
 	return l[:n]

@@ -46,7 +46,7 @@ func (s nodeSet) ids() (ids []core.NodeID) {
 	return ids
 }
 
-// join returns the nodes as a command names them: "1,2,4".
+// join formats the node IDs for a script command, such as "1,2,4".
 func (s nodeSet) join(separator string) string {
 	var numbers []string
 	for _, id := range s.ids() {

@@ -17,25 +17,27 @@ const (
 	TextBytesMax = 8 << 10
 )
 
-// defaultNodesMin is the least size of a cluster unless the reader sets one. Slides often show two logs of many.
+// defaultNodesMin is the minimum cluster size when the user doesn't choose a size. Slides often show only two of a
+// cluster's logs.
 const defaultNodesMin = 3
 
-// Question is a cluster's logs, as somebody has written them down.
+// Question holds the logs that the user has asked about.
 type Question struct {
 	Logs  []Log    // one for each node
-	Typed int      // how many of them the text has; the others are empty
-	Notes []string // sentences on how the text was read, where its author may have meant something else
+	Typed int      // the number of logs in the text; the remaining Logs are empty
+	Notes []string // how ambiguous parts of the text were interpreted
 }
 
-// Parse reads one log from each line, or from between slashes: "S1: 1 1 2 / S2: [1, 1] / S3: -". nodes is the size of the cluster,
-// or 0 for the usual one. An error is a sentence that says how to write the text instead.
+// Parse reads logs that are separated by line breaks or slashes, as in "S1: 1 1 2 / S2: [1, 1] / S3: -". nodes is the
+// size of the cluster; 0 means one node per log, but at least three. Errors are sentences that tell the user what to
+// write instead.
 func Parse(text string, nodes int) (Question, error) {
 	rows, err := readRows(text)
 	if err != nil {
 		return Question{}, err
 	}
 	model, column, err := matchNotation(rows, style{})
-	if err != nil && !mayHaveIndexes(rows, model) { // The t of (1,t=5) may be a key rather than the term.
+	if err != nil && !mayHaveIndexes(rows, model) { // Retry, reading the t in (1,t=5) as part of a command.
 		model, column, err = matchNotation(rows, style{fields: termAlone})
 	}
 	if err != nil {
@@ -130,7 +132,7 @@ func plainCharacter(r rune) rune {
 	return r
 }
 
-// notesOnRows says how rows were read that are valid, but may have been meant differently.
+// notesOnRows returns notes about rows that are valid, but that the user may have meant differently.
 func notesOnRows(rows []row) (notes []string) {
 	var renamed []string
 	isUnlabelledTable := len(rows) > 1 && !rows[0].hasLabel()
@@ -140,7 +142,8 @@ func notesOnRows(rows []row) (notes []string) {
 			renamed = append(renamed, say.Fill("{node} is “{label}”", idOf(node), quote(r.label)))
 		}
 		isPlainWord := r.hasLabel() && r.pattern == "" && !strings.ContainsAny(r.label, digits)
-		if isPlainWord && (len(r.log) == 1 || r.terms.hasOnly(spaces)) { // "Marks: 3" looks like "Mark: 3".
+		// "Marks: 3" is probably a remark, but looks like the log "Mark: 3".
+		if isPlainWord && (len(r.log) == 1 || r.terms.hasOnly(spaces)) {
 			notes = append(notes, say.Fill("“{line}” counts as a log. If it isn't one, remove it.", quote(r.line)))
 		}
 		mayBeNumbered = mayBeNumbered && len(r.log) > 0 && int(r.log[0]) == node+1
@@ -158,6 +161,7 @@ func notesOnRows(rows []row) (notes []string) {
 	return notes
 }
 
+// notesOnEntries returns at most one note, which says how annotated or ambiguous entries were read.
 func notesOnEntries(rows []row, model entry, column int) []string {
 	i := slices.IndexFunc(rows, mayLackSpaces)
 	switch {

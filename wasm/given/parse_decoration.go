@@ -6,8 +6,8 @@ import (
 	"unicode"
 )
 
-// stripMarkup removes blank lines, code fences, emphasis, and a mark of quotation or comment that begins every line.
-// It also replaces Chinese punctuation and curly quotation marks.
+// stripMarkup removes blank lines, Markdown code fences and emphasis, and a prefix (>, # or //) that begins every line.
+// It also converts Chinese punctuation and curly quotation marks to ASCII.
 func stripMarkup(text string) string {
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool {
 		fence := strings.Trim(strings.TrimRightFunc(line, unicode.IsLetter), spaces+">#/")
@@ -27,7 +27,8 @@ func stripMarkup(text string) string {
 	).Replace(strings.Join(lines, "\n"))
 }
 
-// splitLines returns the logs of a nested list, or else the lines of a text.
+// splitLines splits text at its line breaks. If text is a nested list such as [[1,2],[1]], it returns the inner lists
+// instead.
 func splitLines(text span) (lines []span) {
 	rest, bracket := text.unwrap()
 	for end := rest.find("]"); end < len(rest.kinds) && strings.Count(rest.kinds[:end], "[") == 1; end = rest.find("]") {
@@ -39,7 +40,7 @@ func splitLines(text span) (lines []span) {
 	return lines
 }
 
-// stripLayout splits lines into labels and terms, and leaves out bullets, a table's rules and its header.
+// stripLayout converts lines to rows. It drops list bullets, and a table's header and horizontal rules.
 func stripLayout(lines []span) (rows []row, err error) {
 	isList := every(lines, func(line span) bool { return afterBullet(line).kinds != "" })
 	for _, line := range lines {
@@ -60,7 +61,7 @@ func stripLayout(lines []span) (rows []row, err error) {
 	return stripHeader(rows, isMarkdown)
 }
 
-// afterBullet returns the item of a list, or nothing if the line has no bullet.
+// afterBullet returns the text after a list marker such as "-" or "1.", or an empty span if the line has no marker.
 func afterBullet(line span) span {
 	line = line.trim(spaces)
 	end := line.find(" ")
@@ -70,12 +71,13 @@ func afterBullet(line span) span {
 	return span{}
 }
 
-// stripHeader removes a first row that has the indexes, or the headings of two columns, as in "Node | Log".
+// stripHeader removes the first row if it is a header: either a row of indexes, or column titles such as "Node | Log".
 func stripHeader(rows []row, isMarkdown bool) ([]row, error) {
 	first := rows[0]
 	namesNodes := isOneOf(first.label, "node server peer id 节点")
 	for i, r := range rows {
-		if cells := r.line.trimLeft("| "); isMarkdown && namesNodes && !r.hasFirstCell() { // Even a number names a node here.
+		// Under a column title such as "Node", even a number is a label.
+		if cells := r.line.trimLeft("| "); isMarkdown && namesNodes && !r.hasFirstCell() {
 			rows[i].name, rows[i].terms = nameOf(cells.to(cells.find("|"))), cells.from(cells.find("|"))
 		}
 	}
@@ -83,7 +85,7 @@ func stripHeader(rows []row, isMarkdown bool) ([]row, error) {
 	if rows[1].hasLabel() {
 		isHeading := namesNodes || first.isIndexHeading() || isOneOf(first.label, "entry position")
 		isHeader = isHeading || !first.hasLabel()
-	} else if first.hasLabel() { // In a table, the column below the label holds no terms.
+	} else if first.hasLabel() { // In a table, an "Index" cell would have labels below it, not terms.
 		isHeader = first.isIndexHeading() && !first.line.has("|\t")
 	}
 	cells := splitLog(first.terms.trimLeft("#,"), style{})

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// field says what a number in an entry is called.
+// field says how a number in an entry is labelled: as a term (T1), as an index (i=2), or not at all.
 type field int
 
 const (
@@ -21,7 +21,8 @@ var fieldOfName = map[string]field{
 	"i": indexField, "idx": indexField, "index": indexField, "索引": indexField,
 }
 
-// notations lists the numbers that an entry may have besides a command, and the positions at which its term may be.
+// notations lists the accepted notations. The key describes the entry's one or two numbers, ignoring its command. The
+// value lists the columns that may hold the term, in order of preference.
 var notations = map[[2]field][]int{
 	{unnamed}:               {0},    // 1 or [1:add]
 	{termField}:             {0},    // T1
@@ -34,17 +35,17 @@ var notations = map[[2]field][]int{
 	{unnamed, indexField}:   {0},    // (1, index 2)
 }
 
-// termAlone is the notation whose only number is a term without a name.
+// termAlone is the notation with a single unlabelled number, which is the term.
 var termAlone = [2]field{unnamed}
 
-// style is what all entries of a text must share.
+// style describes how an entry is written. If one entry of a text is annotated, all must have the same style.
 type style struct {
 	fields     [2]field
 	bracket    string
 	hasCommand bool
 }
 
-// entry is one entry as the text has it, such as [2:T1] or (1,add).
+// entry is a log entry as the user wrote it, such as [2:T1] or (1,add).
 type entry struct {
 	style
 
@@ -53,7 +54,7 @@ type entry struct {
 	rest    span // the log from this entry on
 	numbers []int
 	command []string
-	index   int // its place in the row, from 1
+	index   int // its position in the row, from 1
 }
 
 func (e entry) isValid() bool     { return notations[e.fields] != nil }
@@ -62,9 +63,11 @@ func (e entry) isAnnotated() bool { return e.isValid() && !e.isPlain() }
 func (e entry) isBlank() bool     { return e.text.hasOnly("-_[] ") && e.text.has("[") == e.text.has("]") }
 func (e entry) isRemark() bool    { return !e.isValid() && !e.isBlank() }
 
-// splitLog returns the entries of a log. Brackets around all of it may be those of a lone entry: the known style decides, if it fits.
+// splitLog splits the text of a log into entries. Brackets around the whole text are ambiguous: (1,2) can be a list or
+// a single entry. It is read as a single entry if it has the known style, or if it is annotated and its contents don't
+// form a list.
 func splitLog(terms span, known style) []entry {
-	const padding = separators + "-_" // Empty places at the end are no gaps: the log just ends before them.
+	const padding = separators + "-_" // Trailing blanks are not gaps: the log just ends earlier.
 	if terms = terms.trimLeft(spaces).trimRight(padding); terms.beginsWith("|") {
 		terms = terms.from(1)
 	}
@@ -98,7 +101,8 @@ func splitEntries(text span, known style) (entries []entry) {
 	return entries
 }
 
-// parseEntry finds an entry's numbers. A command reaches to the next comma or bracket, and its own numbers don't count.
+// parseEntry extracts an entry's numbers and command. A command extends to the next comma or bracket, and numbers
+// inside it are not terms or indexes. If text is not an entry, the result is not valid (see isValid).
 func parseEntry(text span, known style) entry {
 	const joiners = spaces + `:=@."'`
 	inner, bracket := text.unwrap()
@@ -108,7 +112,8 @@ func parseEntry(text span, known style) entry {
 		for rest = rest.trim(joiners); rest.kinds != ""; rest = rest.trimLeft(joiners) {
 			f, number, after := e.cutNumber(rest, known, inCommand)
 			mayBeArgument := f == unnamed && e.hasCommand && (len(e.numbers) > 0 || inner.has(opening))
-			continuesCommand := inCommand && !strings.HasPrefix(rest.kinds, "n:") // That would begin another entry.
+			// A number followed by a colon begins another entry.
+			continuesCommand := inCommand && !strings.HasPrefix(rest.kinds, "n:")
 			switch {
 			case f != absent && len(e.numbers) < len(e.fields) && !mayBeArgument:
 				e.fields[len(e.numbers)] = f
@@ -125,18 +130,19 @@ func parseEntry(text span, known style) entry {
 	isUnclosed := text.has(opening) && text.find(closing) == len(text.kinds)
 	isIncomplete := isUnclosed || strings.Contains(text.kinds, "..") || strings.HasSuffix(text.kinds, ":")
 	mayRepeat := text.kinds == "n(w)" && len(text.texts[2]) > 1 && isOneOf(stemOf(text.texts[2]), "x") // 1(x3) may mean three entries.
-	hasPrime := strings.Count(text.kinds, "'")%2 == 1                                                  // t2' stands for another term than t2.
-	hasSuffix := hasPrime && !e.hasCommand || strings.HasPrefix(inner.kinds, "nw")                     // So may 2a.
+	hasPrime := strings.Count(text.kinds, "'")%2 == 1                                                  // t2' is a different term from t2.
+	hasSuffix := hasPrime && !e.hasCommand || strings.HasPrefix(inner.kinds, "nw")                     // 2a may also differ from 2.
 	if isIncomplete || hasSuffix || mayRepeat {
 		return entry{text: text}
 	}
-	if hasPrime { // b' is another command than b.
+	if hasPrime { // b' is a different command from b.
 		e.command = append(e.command, "'")
 	}
 	return e
 }
 
-// cutNumber reads the entry's next number, such as 2, t2 or "term: 2". It skips any other token.
+// cutNumber reads a number such as 2, t2 or "term: 2" from the start of s. If s starts with anything else, it returns
+// absent and skips one token.
 func (e entry) cutNumber(s span, known style, inCommand bool) (f field, number int, rest span) {
 	word := strings.ToLower(s.texts[0])
 	stem := stemOf(word)
@@ -148,7 +154,7 @@ func (e entry) cutNumber(s span, known style, inCommand bool) (f field, number i
 	f = fieldOfName[stem]
 	hasAllNumbers := e.fields == termAlone && known.fields == termAlone
 	expectsCommand := inCommand || hasAllNumbers || slices.Contains(e.fields[:], f)
-	isKey := len(stem) == 1 && expectsCommand && !isTermWord(word) // as in 1:i=5
+	isKey := len(stem) == 1 && expectsCommand && !isTermWord(word) // In 1:i=5, i is the command's key, not an index.
 	switch {
 	case err == nil && stem == "" && !inCommand:
 		return unnamed, number, rest
@@ -158,7 +164,8 @@ func (e entry) cutNumber(s span, known style, inCommand bool) (f field, number i
 	return f, number, rest
 }
 
-// isTermWord reports whether a word is like t1 or term. A lone T may name a node or a key.
+// isTermWord reports whether a word refers to a term, as t1 and term do. A lone T doesn't count, because it may be the
+// name of a node or a key.
 func isTermWord(word string) bool {
 	return len(word) > 1 && fieldOfName[strings.ToLower(stemOf(word))] == termField
 }

@@ -8,13 +8,15 @@ import (
 	"glassraft/core/say"
 )
 
-// name is what a label says about its node.
+// name is a parsed label.
 type name struct {
-	label   string   // "" if the row has none
-	words   []string // in lower case, without a remark in parentheses
-	pattern string   // what the labels of one cluster share: "s#" for S3, "node@" for Node A, and "" for Alice or Follower 2
-	number  int      // the number at the pattern's #, or -1
-	isRole  bool
+	label string   // "" if the row has none
+	words []string // the label's words and numbers in lower case, without a remark in parentheses
+	// pattern is the label with # in place of its number, or @ in place of its single letter. For example, S3 has "s#"
+	// and "Node A" has "node@". It is "" for other labels, such as Alice, and for roles, such as Follower 2.
+	pattern string
+	number  int  // the number at the pattern's #, or -1
+	isRole  bool // the label contains a word such as "leader"
 }
 
 func nameOf(label span) name {
@@ -30,7 +32,7 @@ func nameOf(label span) name {
 		number, err := strconv.Atoi(word[len(stemOf(word)):])
 		prefix := strings.Join(n.words[:i], "")
 		switch {
-		case isRoleWord(word) && len(stemOf(word)) > 1 || word == "term": // L and F may also be letters like any other.
+		case isRoleWord(word) && len(stemOf(word)) > 1 || word == "term": // A lone L or F may be a letter rather than a role.
 			return n
 		case err == nil:
 			n.pattern, n.number = prefix+stemOf(word)+"#", number
@@ -55,7 +57,8 @@ func (n name) isIndexHeading() bool {
 	return slices.ContainsFunc(strings.Fields("index indices idx slot 索引 下标 序号"), isInLabel)
 }
 
-// splitAtLabels splits a line before each label that is like its first one, and outside of brackets.
+// splitAtLabels splits a line that holds several logs, such as "S1: 1 2 S2: 1". A new row starts at each label that
+// resembles the first label and is outside brackets.
 func splitAtLabels(line span) []row {
 	first := rowOf(line)
 	mayBeCommand := first.number < 0 && len(first.label) == 1 && first.terms.beginsWith("n") // as in x=1 y=2
@@ -71,6 +74,7 @@ func splitAtLabels(line span) []row {
 	return []row{first}
 }
 
+// hasLabelLike reports whether r's label is of the same kind as first's, and is followed by the same punctuation.
 func (r row) hasLabelLike(first row) bool {
 	sign := func(r row) string {
 		return strings.Trim(r.line.kinds[len(r.line.kinds)-len(r.terms.kinds)-1:][:1], "wn, ")
@@ -96,7 +100,7 @@ func (r row) namesSeveralNodes() bool {
 	return isList || slices.ContainsFunc(r.words, func(word string) bool { return isOneOf(word, "and to followers others") })
 }
 
-// checkLabels requires that each row names one node of its own, or that none has a label.
+// checkLabels checks that either no row has a label, or each row has a label for a different, single node.
 func checkLabels(rows []row) error {
 	if !slices.ContainsFunc(rows, row.hasLabel) {
 		return nil
@@ -121,7 +125,8 @@ func checkLabels(rows []row) error {
 	return nil
 }
 
-// looksLikeLog reports whether a labelled row is a log like the others, rather than a title or a variable.
+// looksLikeLog reports whether a labelled row is a log like the other rows, rather than a title or a variable such as
+// "commit = 3".
 func (r row) looksLikeLog(rows []row) bool {
 	alike, unlike := 0, 0
 	for _, other := range rows {
@@ -157,8 +162,8 @@ func every[T any](items []T, holds func(T) bool) bool {
 	return !slices.ContainsFunc(items, func(item T) bool { return !holds(item) })
 }
 
-// sortByNumber puts rows that are numbered alike in order, and leaves the roles in their places. If all rows are like S1, Node 1 or 1, it
-// returns an error for a number that is missing.
+// sortByNumber sorts the rows with numbered labels, if those labels share a pattern. Other rows, such as Leader, keep
+// their positions. If all labels are node IDs such as S1, Node 1 or 1, it returns an error for a missing ID.
 func sortByNumber(rows []row) error {
 	numbered := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return r.number < 0 })
 	if !every(numbered, func(r row) bool { return r.pattern == numbered[0].pattern }) {

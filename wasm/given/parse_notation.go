@@ -7,8 +7,9 @@ import (
 	"glassraft/core/say"
 )
 
-// matchNotation splits the rows into entries. It returns the model, which is the annotated entry with the highest index, and which
-// of its numbers is the term. All entries must be written like the model. Plain logs have none.
+// matchNotation splits the rows into entries, and checks that they all use the same notation. It returns the model,
+// which is the annotated entry with the highest index, and the column that holds the term. If no entry is annotated,
+// the model is the zero value.
 func matchNotation(rows []row, expected style) (model entry, column int, err error) {
 	var modelRow row
 	for _, r := range rows {
@@ -47,7 +48,8 @@ func (r row) checkStyle(model entry) error {
 	return nil
 }
 
-// checkModel refuses an entry of r that may be something else, such as a log.
+// checkModel returns an error if the model, which comes from r, is ambiguous. For example, [1,2] may be one entry or a
+// whole log.
 func (r row) checkModel(model entry, rowCount int) error {
 	namesNode := r.isRole || isOneOf(r.pattern, "@ node# server# node@ server@") || len(r.pattern) == len("s#")
 	mayBeList := slices.Contains(model.fields[:], unnamed) && (!model.text.has(":") || model.text.has(separators))
@@ -62,7 +64,8 @@ func (r row) checkModel(model entry, rowCount int) error {
 	return nil
 }
 
-// findTermColumn returns which of each entry's numbers is the term. If two unnamed numbers both count from 1, they are equal.
+// findTermColumn returns the column that holds the terms. If entries have two numbers, the other column must count 1,
+// 2, 3 in every log. If both columns do, they are equal, so the choice doesn't matter.
 func findTermColumn(entries []entry, model entry) (column int, err error) {
 	if len(model.numbers) == 1 {
 		countsUp := model.index > 1
@@ -104,11 +107,13 @@ func mayHaveIndexes(rows []row, model entry) bool {
 	return true
 }
 
+// countsFrom reports whether the numbers in a column are start, start+1 and so on, by position in the row.
 func countsFrom(entries []entry, column, start int) bool {
 	return every(entries, func(e entry) bool { return e.isValid() && e.numbers[column] == start+e.index-1 })
 }
 
-// checkCommands refuses different commands at one index and term. A Log has only terms, so the answer would miss them.
+// checkCommands rejects entries that have the same index and term but different commands. A Log holds only terms, so
+// Answer would not notice this violation of Log Matching.
 func checkCommands(rows []row) error {
 	seen := map[[2]int]entry{}
 	for _, r := range rows {

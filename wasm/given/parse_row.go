@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/english"
 )
 
-// row is one log of the text.
+// row is the text of one log, and the result of parsing it.
 type row struct {
 	name
 
@@ -25,7 +25,7 @@ func (r row) hasLabel() bool { return r.label != "" }
 // hasFirstCell reports whether the line begins with a label, or with a blank cell in its place.
 func (r row) hasFirstCell() bool { return len(r.terms.kinds) < len(r.line.kinds) }
 
-const quotedMax = 24 // how many characters of the text a sentence repeats
+const quotedMax = 24 // the maximum length of the input quoted in a message
 
 func quote[T string | span](text T) say.Verbatim {
 	return say.Verbatim(english.Clip(strings.TrimSpace(fmt.Sprint(text)), quotedMax))
@@ -37,8 +37,8 @@ func rowOf(line span) row {
 	return row{name: nameOf(label), line: line.trim(spaces), terms: terms}
 }
 
-// cutLabel splits a line after its label: a table's first cell, a name before a colon or an equals sign, or a first word such as
-// S1, A, (a) or a).
+// cutLabel splits a line into its label, which may be empty, and the rest. A label is a table's first cell, a name
+// before a colon or an equals sign, or a first word such as S1, A, (a) or a).
 func cutLabel(line span) (label, terms span) {
 	text := line.trim(spaces)
 	if cells := text.from(len(text.kinds) - len(strings.TrimPrefix(text.kinds, "|"))); cells.find("|") < len(cells.kinds) {
@@ -83,7 +83,7 @@ func cutLabel(line span) (label, terms span) {
 	return text.to(end), text.from(end)
 }
 
-// check refuses a row whose layout leaves its entries in doubt.
+// check returns an error if r is too long, or if its layout is ambiguous. rows holds all rows, for comparison.
 func (r row) check(rows []row) error {
 	indent := func(r row) int { return len(r.terms.kinds) - len(r.terms.trimLeft("\t").kinds) }
 	isInParentheses := func(r row) bool {
@@ -109,7 +109,7 @@ func (r row) check(rows []row) error {
 	switch {
 	case r.line.hasOnly(spaces):
 		return say.Error("write - for an empty log.")
-	case len(r.line.kinds) >= 3 && isOneOf(r.line.kinds[:3], "--- ___"): // This may be a rule or an empty log.
+	case len(r.line.kinds) >= 3 && isOneOf(r.line.kinds[:3], "--- ___"): // a horizontal rule, or an empty log?
 		return errNoTerm(r.line)
 	case r.isIndexHeading():
 		return say.Error("“{line}” is labelled like a row of indexes, which must begin at 1, and stand above labelled logs. If it is a log, use labels like S1.", quote(r.line))
@@ -149,7 +149,7 @@ func errNoTerm(text span) error {
 	return say.Error("“{word}” is not a term. Write a log as 1 1 2, or with a label as S1: 1 1 2.", quote(text))
 }
 
-// isOneOf reports whether a word is in a list with spaces between its words, ignoring case.
+// isOneOf reports whether word, converted to lower case, is in a space-separated list.
 func isOneOf(word, list string) bool {
 	return slices.Contains(strings.Fields(list), strings.ToLower(word))
 }

@@ -5,9 +5,10 @@ import (
 	"unicode"
 )
 
-// span is a sequence of tokens. The parser searches kinds, in which "S1: 12" is "w: n".
+// span is a sequence of tokens. kinds has one byte per token, so that the parser can match patterns with ordinary
+// string functions. For example, the kinds of "S1: 12" are "w: n". A method's kinds parameter is a set of such bytes.
 type span struct {
-	kinds string // a byte for each token: w for a word, n for a number, ? for a sign outside ASCII, or else the character itself
+	kinds string // w for a word, n for a number, ? for a non-ASCII symbol, or else the character itself
 	texts []string
 }
 
@@ -66,7 +67,8 @@ func (s span) split(kinds string) (parts []span) {
 	return append(parts, s)
 }
 
-// find returns the position of the first token of these kinds that leaves no bracket open, or else the length of s.
+// find returns the position of the first token that has one of these kinds and is outside all brackets, or the length
+// of s if there is none. An outermost closing bracket counts as outside.
 func (s span) find(kinds string) int {
 	depth := 0
 	for i, kind := range s.kinds {
@@ -82,7 +84,8 @@ func (s span) find(kinds string) int {
 	return len(s.kinds)
 }
 
-// unwrap removes a pair of brackets around all of s, and returns the opening one.
+// unwrap removes a pair of brackets that encloses all of s. It also returns the opening bracket, or "" if there is no
+// such pair.
 func (s span) unwrap() (inner span, bracket string) {
 	s = s.trim(spaces)
 	if end := s.find(closing); end == len(s.kinds)-1 && isOneOf(s.kinds[:1]+s.kinds[end:], "[] () {}") {

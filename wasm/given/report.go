@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Report returns what the command prints: the run as a script, if there is one, and then the answers as comments.
+// Report returns the output of "glassraft given": the script of the run, if there is one, and the answers as comments.
 func (q Question) Report(a Answer) string {
 	lines := slices.Clone(q.Notes)
 	verdict := [...]string{Unknown: "Unknown.", Yes: "Yes.", No: "No."}[a.Verdict]

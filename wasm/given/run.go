@@ -9,19 +9,20 @@ import (
 	"glassraft/core/script"
 )
 
-// scriptedRun plays each command as it writes it down, so its script is known to work. After an error it does nothing more.
+// scriptedRun builds a script and executes each command as it is added, so the script is known to work. After the first
+// error, it ignores further commands.
 type scriptedRun struct {
 	runner   *script.Runner
 	text     strings.Builder
 	everyone nodeSet
 	side     nodeSet // one side of the current partition, or everyone
-	writes   int
+	writes   int     // the number of proposals so far
 	err      error
 }
 
-// play carries out a plan on the engine, and checks that it ends safely in the given logs.
+// play executes a plan in the simulator, and checks that the run ends with the given logs and no safety violation.
 func play(plan []reign, logs []Log, config core.Config, newObserver func() core.Observer) (*scriptedRun, error) {
-	// The plan needs reliable links and the usual options. The chosen ones take over at the end.
+	// The plan needs reliable links and the options from optionsFor. The caller's settings are applied at the end.
 	chosenLink := config.Link
 	config.Link = core.BaseConfig().Link
 	options := optionsFor(plan, len(logs))
@@ -64,7 +65,8 @@ func play(plan []reign, logs []Log, config core.Config, newObserver func() core.
 	return r, r.err
 }
 
-// optionsFor returns the usual options. If a follower must get only some of a leader's entries, each gets a message of its own.
+// optionsFor returns the options with which to execute a plan: those of core.BaseConfig, but with one entry per message
+// if the plan has stragglers, which must receive only some of the leader's entries.
 func optionsFor(plan []reign, nodes int) core.Options {
 	options := core.BaseConfig().Options
 	before := make([]Log, nodes)
@@ -77,9 +79,10 @@ func optionsFor(plan []reign, nodes int) core.Options {
 	return options
 }
 
-// optionChanges returns the arguments of a restart that turn the result of optionsFor into the chosen options.
+// optionChanges returns the arguments for a restart command that switches a node from the planned options (see
+// optionsFor) to the options that the caller chose.
 func optionChanges(planned, chosen core.Options) string {
-	changes := chosen.String() // It names only what differs from the usual options.
+	changes := chosen.String() // lists only the differences from core.BaseConfig
 	usualSize := core.BaseConfig().Options.MaxSizePerMsg
 	if planned.MaxSizePerMsg != usualSize && chosen.MaxSizePerMsg == usualSize {
 		changes += fmt.Sprintf(" max-size-per-msg=%d", usualSize)
@@ -87,7 +90,7 @@ func optionChanges(planned, chosen core.Options) string {
 	return changes
 }
 
-// do writes down a command and plays it.
+// do appends a command to the script and executes it.
 func (r *scriptedRun) do(format string, args ...any) {
 	if r.err != nil {
 		return
@@ -107,7 +110,7 @@ func (r *scriptedRun) comment(format string, args ...any) {
 	fmt.Fprintf(&r.text, "\n# "+format+"\n", args...)
 }
 
-// connect lets a group of nodes reach each other, and nobody else.
+// connect partitions the network between group and the other nodes, or heals it if group is the whole cluster.
 func (r *scriptedRun) connect(group nodeSet) {
 	switch group {
 	case r.side:

@@ -8,7 +8,9 @@ import (
 	"glassraft/wasm/english"
 )
 
-// playReign plays one term: the election, the older entries, the leader's empty entry, and its writes. Partitions decide who gets what.
+// playReign executes one term: the election, and then the replication of older entries, of the leader's empty entry and
+// of its writes. It uses partitions to control which nodes receive which entries. before holds the logs at the start of
+// the term.
 func (r *scriptedRun) playReign(next reign, before []Log) {
 	leader := idOf(next.leader)
 	emptyEntry := len(before[next.leader]) + 1
@@ -17,7 +19,7 @@ func (r *scriptedRun) playReign(next reign, before []Log) {
 	r.comment("Term %d: %v wins, with votes from %s.", next.term, leader, english.List(voters.ids()))
 
 	r.campaign(next)
-	if followers != r.everyone { // Go only as far as the victory, so that a partition can stop the first append.
+	if followers != r.everyone { // Stop as soon as the leader has won, so that a partition can block its first append.
 		r.do("stabilize %d", leader)
 		r.do("stabilize %s", (r.everyone &^ singleton(next.leader)).join(" "))
 		r.do("deliver-msgs %d", leader)
@@ -47,24 +49,26 @@ func (r *scriptedRun) playReign(next reign, before []Log) {
 	}
 }
 
-// campaign makes the next leader a candidate in its term, within reach of all nodes.
+// campaign makes the leader of next a candidate in the planned term, with the network healed.
 func (r *scriptedRun) campaign(next reign) {
 	if r.err != nil {
 		return
 	}
 	node := r.cluster().Nodes()[next.leader]
 	switch {
-	case next.leavesNoEntry(): // The library always appends an empty entry. Only with asynchronous writes can it send and yet lose that.
+	case next.leavesNoEntry():
+		// A new leader always appends an empty entry. It needs asynchronous writes to send appends before that entry is
+		// on its disk, so that a crash can then lose the entry.
 		r.do("crash %d", node.ID())
 		r.do("restart %d async-storage-writes=true", node.ID())
 	case node.IsLeader(): // A leader doesn't campaign.
 		r.do("crash %d", node.ID())
 		r.do("restart %d", node.ID())
 	}
-	for term := node.Saved().Vote.Term + 1; term < next.term; term++ { // Nobody wins these terms.
+	for term := node.Saved().Vote.Term + 1; term < next.term; term++ { // Use up the terms that nobody wins.
 		r.connect(singleton(next.leader))
 		r.do("campaign %d", node.ID())
-		if r.everyone.size() > 1 { // A single node would win.
+		if r.everyone.size() > 1 { // In a one-node cluster, stabilize would elect the node.
 			r.do("stabilize")
 		}
 	}
@@ -72,7 +76,8 @@ func (r *scriptedRun) campaign(next reign) {
 	r.do("campaign %d", node.ID())
 }
 
-// feed delivers the leader's messages to a straggler one by one, until its log is as long as planned. A plan only ever extends logs.
+// feed delivers the leader's messages to a straggler one at a time, until its log has the planned length. Comparing
+// lengths is enough, because a plan never overwrites or removes entries.
 func (r *scriptedRun) feed(straggler int, next reign) {
 	for r.err == nil {
 		leader := r.cluster().Nodes()[next.leader]
@@ -95,12 +100,13 @@ func (r *scriptedRun) feed(straggler int, next reign) {
 	}
 }
 
-// holders returns the leader, and the nodes that get its own entry at an index.
+// holders returns the leader, and the nodes that receive the entry of the leader's own term at index.
 func (r reign) holders(index int) nodeSet {
 	return singleton(r.leader) | nodesWhere(r.after, func(log Log) bool { return log.lastTerm() == r.term && len(log) >= index })
 }
 
-// stragglers returns the nodes that get older entries from the leader, but none of its own.
+// stragglers returns the nodes that receive entries of earlier terms from the leader, but none of the leader's own
+// term.
 func (r reign) stragglers(before []Log) (set nodeSet) {
 	for node, log := range r.after {
 		if log.lastTerm() < r.term && len(log) > len(before[node]) {

@@ -7,21 +7,27 @@ import (
 	"glassraft/core/say"
 )
 
-// The search goes backwards through the terms, and asks of each who can have won it. This is why it misses no run:
+// The search goes backwards through the terms, and asks which node can have won each. It starts with every node bound,
+// which means that the node's log is known, and frees nodes as it goes. It misses no run, for these reasons:
 //
-//  1. A node never acts in a term after it has acted in a later one. So any run can be sorted by terms without changing its logs.
-//  2. In one term, a log either stays as it is, or becomes a prefix of the leader's.
-//  3. So if a node ends the term with a prefix of the leader's log, nothing is known of its earlier log. The node is free from
-//     there on back. An empty log is then the best case, because it votes for every candidate.
-//  4. Every other node is bound: it had the same log before the term, and refused its vote if that log was ahead of the candidate's.
-//     The leader stays bound, too, without the entries of its own term.
-//  5. If the logs have entries of a term, a bound node has the last of them, because step 3 frees only prefixes of a log that
-//     stays bound. That node can stand in for the real leader: both have the same entries from earlier terms.
-//  6. The only choice is in a term without entries. Either nobody won it, or its leader passed on older entries and left none of
-//     its own. The bound node with the longest prefix of that leader's log stands in for it.
+//  1. A node never acts in a term after it has acted in a later one. So the events of any run can be sorted by term
+//     without changing the resulting logs.
+//  2. During one term, a log either stays as it is, or becomes a prefix of the leader's log.
+//  3. So if a follower ends the term with a prefix of the leader's log, it could have had any log before. We call the
+//     node free in all earlier terms, and assume that its log is empty, because it then votes for every candidate.
+//  4. Every other bound follower stays bound: it had the same log before the term, and refused its vote if that log was
+//     more up to date than the candidate's. The leader also stays bound, minus the entries of its own term.
+//  5. If the logs contain entries of a term, some bound node has the last of those entries, because step 3 frees only
+//     prefixes of a log that stays bound. We can treat that node as the term's leader, because it has the same entries
+//     from earlier terms as the real leader.
+//  6. So the search only has a choice in a term without entries. Either nobody won that term, or its leader replicated
+//     older entries and left none of its own. We then treat the bound node with the longest prefix of that leader's log
+//     as the leader.
 //
-// One case is left. The leader in step 6 may have owed its votes to an entry that has since been overwritten everywhere. No plan
-// uses such entries. So before we answer No, a lenient search grants each such leader the best entry that it could have had.
+// One case remains. The leader in step 6 may have won thanks to a vanished entry: one that has since been overwritten
+// on every node. Plans never use such entries. So before we answer No, we repeat the search in lenient mode, which
+// gives each such leader the most helpful vanished entry that it could have had. If only that search succeeds, the
+// answer is Unknown.
 
 // reign is a term that has a leader. A plan is a list of reigns, oldest first.
 type reign struct {
@@ -30,16 +36,17 @@ type reign struct {
 	after  []Log // the logs when the term ends
 }
 
-// leavesNoEntry reports whether the leader only passes on older entries.
+// leavesNoEntry reports whether the leader only replicates older entries, and leaves no entry of its own term.
 func (r reign) leavesNoEntry() bool { return r.after[r.leader].lastTerm() < r.term }
 
-// termEnd is the end of a term. The bound nodes have their given entries up to that term, and the others have none.
+// termEnd is a state of the search: the end of a term, at which the bound nodes have their given entries up to that
+// term, and the free nodes have empty logs.
 type termEnd struct {
 	term  core.Term
 	bound nodeSet
 }
 
-// lostElection is an election that the logs need, but that too many nodes would have refused.
+// lostElection is an election that the logs require, but in which too many nodes would have refused their votes.
 type lostElection struct {
 	reign
 	refusers nodeSet
@@ -47,11 +54,11 @@ type lostElection struct {
 
 type search struct {
 	logs        []Log
-	lenient     bool
-	leaderLogs  map[core.Term]Log // for each term that has entries, the log up to the last of them
-	lastTerm    core.Term         // the highest term in the logs
-	plans       map[termEnd][]reign
-	closestLoss *lostElection // the one in the earliest term, with the fewest refusers
+	lenient     bool                // allow vanished entries
+	leaderLogs  map[core.Term]Log   // for each term that has entries, the log up to its last entry
+	lastTerm    core.Term           // the highest term in the logs
+	plans       map[termEnd][]reign // memoized results of planFor
+	closestLoss *lostElection       // used to explain a No; see cameCloserThan
 }
 
 // newSearch prepares a search for logs that have passed checkShape.
@@ -68,11 +75,12 @@ func newSearch(logs []Log) *search {
 	return s
 }
 
-// horizon returns the last term that can matter. After the last term of the logs, one term may make an entry that vanishes. Any
-// further leader helps only if it frees a node, and one node always stays bound.
+// horizon returns the highest term that the search has to consider. After the logs' last term, one term may be needed
+// to create an entry that later vanishes. Each further leader helps only if it frees a node, and one node always stays
+// bound, so one extra term per node is enough.
 func (s *search) horizon() core.Term { return s.lastTerm + core.Term(len(s.logs)) }
 
-// findPlan returns a plan that ends in the logs, in the earliest possible term. It returns nil if it finds none.
+// findPlan returns a plan that produces the logs and ends in the earliest possible term, or nil if it finds none.
 func (s *search) findPlan() []reign {
 	for term := s.lastTerm; term <= s.horizon(); term++ {
 		if plan := s.planFor(termEnd{term, firstNodes(len(s.logs))}); plan != nil {
@@ -82,8 +90,8 @@ func (s *search) findPlan() []reign {
 	return nil
 }
 
-// refute returns why no run has the logs of the bound nodes at a moment, whatever the other nodes have. It returns nil if there
-// may be such a run.
+// refute runs a lenient search, and returns the reason why no run can reach the given state, whatever logs the free
+// nodes have. It returns nil if such a run may exist.
 func refute(logs []Log, at termEnd) *objection {
 	s := newSearch(logs)
 	s.lenient = true
@@ -93,7 +101,7 @@ func refute(logs []Log, at termEnd) *objection {
 	return s.closestLoss.objection()
 }
 
-// planFor returns the shortest plan that leads to a moment, or nil if there is none.
+// planFor returns the shortest plan that reaches the given state, or nil if there is none.
 func (s *search) planFor(at termEnd) []reign {
 	if at.term == 0 {
 		return []reign{}
@@ -134,7 +142,8 @@ func (s *search) reignsEndingAt(at termEnd) (reigns []reign) {
 	return reigns
 }
 
-// holdElection reports whether the leader of a reign can have won it. If the logs need the reign, it notes a defeat.
+// holdElection reports whether r's leader could have won its election. If it couldn't, and the logs contain entries of
+// that term, the loss is considered for s.closestLoss.
 func (s *search) holdElection(r reign, bound nodeSet) bool {
 	own := r.after[r.leader]
 	asCandidate := own.upTo(r.term - 1)
@@ -153,8 +162,9 @@ func (s *search) holdElection(r reign, bound nodeSet) bool {
 	return false
 }
 
-// withVanishedEntry extends a candidate's log by an entry of the latest earlier term that no log shows. A vanished entry of any other
-// term would win no further vote: a bound node has that term's last surviving entry, and is tried as the leader anyway.
+// withVanishedEntry appends a vanished entry to a candidate's log, if possible. It uses the latest term before the
+// election that appears in no log. A vanished entry of a term that does appear would not help: a bound node has that
+// term's last surviving entry, and the search tries that node as the leader anyway.
 func (s *search) withVanishedEntry(log Log, election core.Term) Log {
 	for term := election - 1; term > log.lastTerm(); term-- {
 		if s.leaderLogs[term] == nil {
@@ -164,7 +174,8 @@ func (s *search) withVanishedEntry(log Log, election core.Term) Log {
 	return log
 }
 
-// cameCloserThan reports whether the search got further back before d than before another defeat, or lacked fewer votes.
+// cameCloserThan reports whether the search came closer to success at d than at other: it got back to an earlier term,
+// or it reached the same term with fewer refusers.
 func (d *lostElection) cameCloserThan(other *lostElection) bool {
 	if d.term != other.term {
 		return d.term < other.term
@@ -172,8 +183,8 @@ func (d *lostElection) cameCloserThan(other *lostElection) bool {
 	return d.refusers.size() < other.refusers.size()
 }
 
-// objection marks the term's first entry, and the last entry that each refuser had. The sentence counts the refusers instead of
-// naming them, because other nodes may have had those logs at the time.
+// objection explains the lost election. It marks the term's first entry, and each refuser's last entry at that time.
+// The sentence counts the refusers instead of naming them, because in a real run other nodes may have held those logs.
 func (d *lostElection) objection() *objection {
 	cells := []Cell{cellOf(d.leader, slices.Index(d.after[d.leader], d.term))}
 	for _, node := range d.refusers.list() {

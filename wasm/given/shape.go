@@ -7,14 +7,14 @@ import (
 	"glassraft/core/say"
 )
 
-// objection is a reason why logs can't exist, with the entries that it is about.
+// objection is a reason why the logs can't exist, and the entries that show it.
 type objection struct {
 	sentence string
 	cells    []Cell
 }
 
-// checkShape returns an objection that holds in a cluster of any size, or nil. Logs that pass form a tree, in which the entries of
-// each term lie on one branch.
+// checkShape looks for a violation that doesn't depend on the size of the cluster, and returns nil if there is none.
+// Logs that pass form a tree of shared prefixes, in which all entries of a term lie on one path from the root.
 func checkShape(logs []Log) *objection {
 	for node, log := range logs {
 		if o := checkOrder(node, log); o != nil {
@@ -31,7 +31,7 @@ func checkShape(logs []Log) *objection {
 	return nil
 }
 
-// checkOrder checks that a log has no gap, and that its terms never fall.
+// checkOrder checks that a log has no gap, and that its terms never decrease.
 func checkOrder(node int, log Log) *objection {
 	for i, term := range log {
 		switch {
