@@ -1,5 +1,9 @@
-// Package setup is the state of the dialog "New cluster": a starting point, a size and options. For given logs it also holds the
-// answers of package given. Typing only parses; the search waits until the reader asks for the answers, or presses Start.
+// Package setup holds the state of the New cluster dialog: a starting point, a number of nodes, and options.
+//
+// A starting point is an empty cluster, a cluster with a leader, or given logs, which the user types or takes from a
+// figure in the Raft paper. Given logs form a question, and package given computes the answers: whether the logs can
+// exist, who can win the next election, and which entries are safe. Typing only parses the logs. The answers are
+// computed when the user asks for them or presses Start.
 //
 // Read setup.go, then start.go, options.go and link.go.
 //

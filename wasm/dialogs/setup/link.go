@@ -17,15 +17,15 @@ type CopyState uint8
 const (
 	NotCopied CopyState = iota
 	Copied
-	CopyRefused // by the browser, so the dialog shows the link
+	CopyRefused // the browser denied clipboard access, so the dialog shows the link
 )
 
-// Link returns the address of the question. It holds no options.
+// Link returns a URL that opens the dialog with the current logs and size. It doesn't include the options.
 func (m *Model) Link() string {
 	return m.window.Link(link.WrapGiven(len(m.Question.Logs), formatLogs(m.Question, ",", "/")))
 }
 
-// OnCopied records whether the browser has copied a text.
+// OnCopied records the outcome of a request to copy text to the clipboard. It ignores any text other than m.Link().
 func (m *Model) OnCopied(text string, done bool) {
 	switch {
 	case text != m.Link():
@@ -36,7 +36,8 @@ func (m *Model) OnCopied(text string, done bool) {
 	}
 }
 
-// OpenLink opens the dialog with the question of a link, in front of the run. It returns link.ErrBroken if the link has none.
+// OpenLink opens the dialog with the logs from a URL fragment, and leaves the current run as it is. It returns
+// link.ErrBroken if the fragment holds no valid logs.
 func (m *Model) OpenLink(fragment string) error {
 	nodes, logs, err := link.UnwrapGiven(fragment)
 	if err != nil {
@@ -64,7 +65,8 @@ func (m *Model) OpenLink(fragment string) error {
 	return nil
 }
 
-// formatLogs writes the logs that have a line. The other nodes get none, because a No must hold whatever their logs are.
+// formatLogs formats the logs that the user typed. It omits the remaining nodes instead of writing empty logs for them,
+// because that would change the question: a No must hold whatever logs the omitted nodes have.
 func formatLogs(q given.Question, betweenTerms, betweenLogs string) string {
 	logs := make([]string, q.Typed)
 	for node := range logs {

@@ -15,11 +15,11 @@ const (
 	OwnLogs    = "own"
 )
 
-// Point is something that a cluster can start from.
+// Point is a starting point for a new cluster.
 type Point struct {
 	Name        string
 	Label, Help say.Text
-	logs        string // of a figure
+	logs        string // the logs of a figure; "" for the other starting points
 }
 
 // Points has all starting points.
@@ -45,7 +45,7 @@ const figure8 = `1 2 4
 1
 1 3`
 
-// Places returns the starting points for the palette.
+// Places returns a palette item for each starting point.
 func Places() []dispatch.Match {
 	places := make([]dispatch.Match, len(Points))
 	for i, p := range Points {

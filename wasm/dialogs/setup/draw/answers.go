@@ -29,7 +29,8 @@ var verdicts = map[given.Verdict]struct {
 	given.Unknown: {"skip", "", "Unknown"},
 }
 
-// drawAnswers draws the card with the three questions. It takes the focus when the answers replace their button.
+// drawAnswers draws either the answers, or the three questions with a "Show the answers" button. That button disappears
+// when it is pressed, so the focus then moves to the answers.
 func (f form) drawAnswers(parent string) {
 	answer := f.state.Answer
 	column := f.Add(parent, "setup.answers", "div", "class", "verdicts", "tabindex", "-1", "data-focus", ui.When(answer != nil, "answers"),
@@ -51,7 +52,8 @@ func (f form) drawAnswers(parent string) {
 	f.Text(column, column+".assumptions", "p", given.Assumptions, "class", "hint")
 }
 
-// addQuestion begins the part of the card that answers a question, and returns its key.
+// addQuestion adds a section with a question and the verdict's icon. It returns the section's key, so that the caller
+// can add the answer.
 func (f form) addQuestion(card, name string, question say.Text, verdict given.Verdict, standsOut bool) string {
 	look := verdicts[verdict]
 	key := f.Add(card, card+"."+name, "div", "class", look.class+ui.When(standsOut, " stands-out"), "data-testid", "given-"+name)
@@ -75,7 +77,8 @@ func (f form) drawVerdict(card string, a *given.Answer) {
 	}
 }
 
-// termNames returns the value of data-names that gives the logs' terms their colours.
+// termNames returns a value for the data-names attribute, which makes a mention of a term in a sentence appear in that
+// term's colour. It covers all terms in the logs.
 func termNames(logs []given.Log) string {
 	terms := slices.Concat(logs...)
 	slices.Sort(terms)
@@ -97,7 +100,7 @@ func (f form) drawWinners(card string, a *given.Answer) {
 	}
 }
 
-// drawCandidates draws a row for each group, those with the most votes first.
+// drawCandidates draws a row for each group of candidates, starting with the group that gets the most votes.
 func (f form) drawCandidates(parent string, groups []given.Candidates) {
 	byVotes := func(a, b given.Candidates) int { return len(b.Voters) - len(a.Voters) }
 	for i, w := range slices.SortedFunc(slices.Values(groups), byVotes) {

@@ -12,15 +12,16 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// The preview's measures. It scales with the type, and its rows are as high as the lines of the text box.
+// The preview's dimensions, in SVG units. The preview scales with the font size, and its rows are as high as the lines
+// of the text box next to it.
 const (
 	fontSize    = 14.0
 	namesWidth  = 24.0
-	inset       = 3.0 // for the marks of the first column
+	inset       = 3.0 // room for drawObjection in the first column
 	headHeight  = 26.0
 	columnWidth = 28.0
 	rowHeight   = 35.0
-	margin      = 7.0 // for the marks of the last row and column
+	margin      = 7.0 // room for drawObjection in the last row and column
 )
 
 // shortColumnsMax is how many columns fit beside the text box on a phone.
@@ -35,7 +36,8 @@ func centre(row, column int) stage.Pixel {
 	return corner(row, column).Plus(stage.Pixel{X: columnWidth, Y: rowHeight}, 0.5)
 }
 
-// drawPreview draws the logs as they were read, with the marks of the answer if that is shown.
+// drawPreview draws the parsed logs as a grid. If the answers are shown, it also outlines the safe entries, or marks
+// the entries that make the logs impossible.
 func (f form) drawPreview(parent string) {
 	logs, answer := f.state.Question.Logs, f.state.Answer
 	columns := 0
@@ -50,7 +52,7 @@ func (f form) drawPreview(parent string) {
 	addPart := func(key string, width float64) string {
 		return f.Add(frame, frame+key, "svg:svg", "viewBox", fmt.Sprint("0 0 ", width, end.Y+margin), "width", ui.Coord(width/fontSize)+"em")
 	}
-	names := addPart(".names", namesWidth) // They stay in view while the logs scroll.
+	names := addPart(".names", namesWidth) // a separate SVG, which stays in view while the logs scroll
 	svg := addPart(".svg", end.X+margin)
 	if answer != nil && len(answer.Safe) > 0 {
 		f.Add(svg, svg+".safe", "svg:path", "d", outline(logs, answer.Safe), "class", "safe-frame", "data-testid", "given-frame")
@@ -85,7 +87,7 @@ func (f form) drawLog(names, svg string, row int, log given.Log) {
 	}
 }
 
-// drawObjection marks an entry that a No is about. The first one is scrolled into view.
+// drawObjection marks the i-th of the entries that make the logs impossible. The first mark is scrolled into view.
 func (f form) drawObjection(svg string, i int, cell given.Cell) {
 	key := f.Add(svg, svg+".objection."+strconv.Itoa(i), "svg:g", "class", "objection", "data-testid", "given-objection",
 		"transform", ui.MoveTo(centre(int(cell.Node)-1, int(cell.Index)-1)), "data-reveal", ui.When(i == 0, "first"))
@@ -94,7 +96,8 @@ func (f form) drawObjection(svg string, i int, cell given.Cell) {
 	f.Add(key, key+".cross", "svg:path", "d", "M11.5 -14.5l5 5m0 -5l-5 5")
 }
 
-// outline returns the path around the safe entries. A log that has none of them divides it.
+// outline returns an SVG path around the safe entries. A log without safe entries splits the outline into separate
+// shapes.
 func outline(logs []given.Log, safe given.Log) (path string) {
 	var corners []stage.Pixel
 	for row, log := range append(slices.Clone(logs), nil) {
