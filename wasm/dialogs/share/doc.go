@@ -1,7 +1,8 @@
-// Package share lets the user take a run or a lesson elsewhere: as a link, a frame for another page, a QR code, a file, an
-// export for another tool, or a picture.
+// Package share holds the state of the Share dialog, and the actions that save files. The user can share a run or a
+// lesson as a link, an iframe for another website, a QR code, a file, an export for another tool, or an image.
 //
-// It prepares the content. The browser copies or saves it, and wasm/worker draws QR codes and writes exports.
+// The package only prepares the content. The browser copies or saves it, and wasm/worker generates QR codes and
+// exports.
 //
-// Read share.go (the dialog with links), then files.go.
+// Read share.go (the dialog), then files.go.
 package share
