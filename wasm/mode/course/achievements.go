@@ -8,15 +8,15 @@ import (
 	"glassraft/core/script"
 )
 
-// An achievement is a word for something that the reader has done, such as first-election:answered:4. It is never taken back, so
-// the achievements of two tabs merge without conflicts. doc.go lists the words.
+// An achievement is a string such as first-election:answered:4, which the code also calls a word. Achievements are
+// never removed, so those of two tabs merge without conflicts. doc.go lists the formats.
 const (
 	readSuffix     = ":read"
 	finishedSuffix = ":finished"
 	taskSuffix     = ":task"
 	answeredInfix  = ":answered:" // followed by the name of the question's step
-	rightInfix     = ":right:"    // the same
-	wrongInfix     = ":wrong:"    // the same
+	rightInfix     = ":right:"    // likewise
+	wrongInfix     = ":wrong:"    // likewise
 	attemptInfix   = ":attempt:"  // followed by the number of an attempt at a quiz; see quiz.go
 	solvedInfix    = ":solved:"   // follows the challenge's link, and is followed by the number of moves
 )
@@ -54,8 +54,8 @@ func (m *Model) achieve(words ...string) bool {
 // there is nothing.
 func (m *Model) EncodeAchievements() string { return m.encodedAchievements }
 
-// MergeAchievements adds the achievements in a text of EncodeAchievements. It keeps words that it doesn't know, and ignores a text
-// in another format.
+// MergeAchievements adds the achievements from the output of EncodeAchievements, including any that it doesn't
+// recognise. It ignores text without the expected header.
 func (m *Model) MergeAchievements(text string) {
 	if words, is := strings.CutPrefix(text, achievementsHeader); is {
 		m.achieve(strings.Fields(words)...)
@@ -101,11 +101,11 @@ func (m *Model) finishIfComplete(lesson string) {
 	}
 }
 
-// question is a step that asks one.
+// question is a step of a lesson that asks a question.
 type question struct {
 	stepNumber int // from 1
 	stepName   string
-	lesson     string // see script.Ask
+	lesson     string // in a quiz, the lesson that teaches the answer
 }
 
 // questions parses a lesson, and returns its questions.
@@ -137,10 +137,13 @@ func (m *Model) Unanswered(lesson string) (steps []int) {
 	return steps
 }
 
-// ResumeStep returns the step at which a lesson opens: the first one if it is new or finished, the first unanswered question if it
-// is read, and otherwise the step where the reader left it. If the lesson has another length than it had then, that step's number
-// means nothing, and it opens at the last question that they have answered. A quiz with an attempt opens at its result if
-// that attempt has ended, and otherwise where the reader left it.
+// ResumeStep returns the step at which to open a lesson that now has the given number of steps:
+//
+//   - A quiz with an attempt opens at its score if the attempt has ended, and otherwise where the reader left off.
+//   - A new or finished lesson opens at its first step.
+//   - A lesson that is read opens at its first unanswered question.
+//   - Any other lesson opens where the reader left off. If the number of steps has changed since then, the saved
+//     position is unreliable, so the lesson opens at the last question that they answered.
 func (m *Model) ResumeStep(lesson string, steps int) int {
 	r, opened := m.ProgressIn(lesson)
 	switch {
@@ -170,7 +173,7 @@ func (m *Model) ResumeStep(lesson string, steps int) int {
 
 // ResumeLink returns the fragment of a link that opens a lesson at its ResumeStep. It names no step if that is the first one.
 func (m *Model) ResumeLink(lesson string) string {
-	// Parsing all lessons would slow the course page down.
+	// The course page calls this for every listed lesson, so parse only those that may resume after step 1.
 	if r, opened := m.ProgressIn(lesson); opened && !r.Done || m.hasAttempt(lesson) {
 		if f, err := script.Parse(m.Lesson(lesson).Text); err == nil {
 			names := f.StepNames()

@@ -23,10 +23,10 @@ func ParseChallengeLink(fragment string) (name string, is bool) {
 	return trimPunctuation(name), is
 }
 
-// ChallengePlace is a challenge that the user has asked for.
+// ChallengePlace identifies a challenge that the user wants to open.
 type ChallengePlace struct {
 	Name string
-	Link bool // it comes from a link
+	Link bool // the request comes from a link
 }
 
 // FindChallenge returns a challenge. If the challenges are not loaded yet, it requests them and returns the zero value without an
@@ -81,8 +81,8 @@ func (m *Model) Challenge(name string) web.Challenge {
 	return web.Challenge{}
 }
 
-// NextChallenge returns the first unsolved challenge after a challenge, or else the first unsolved one before it. It returns the
-// zero value if all others are solved, or if the challenge is not of the course.
+// NextChallenge returns the next unsolved challenge after the named one, wrapping around at the end of the list. It
+// returns the zero value if all the others are solved, or if the named challenge is not in the course.
 func (m *Model) NextChallenge(name string) web.Challenge {
 	if i := slices.IndexFunc(m.Challenges, func(c web.Challenge) bool { return c.Name == name }); i >= 0 {
 		for _, c := range slices.Concat(m.Challenges[i+1:], m.Challenges[:i]) {
@@ -101,9 +101,9 @@ type NextLink struct {
 	Title string   // the title of the lesson or challenge
 }
 
-// NextLinks returns the links that follow a challenge, the main one first. If the reader has read the lesson that ends in the challenge,
-// that is the next unread lesson or the end of the hour, which should also be offered before the challenge is solved. The other way is
-// the next challenge. The list may be empty.
+// NextLinks returns up to two links to offer after a challenge, the primary link first. If the reader has read the
+// lesson that prepares for the challenge, the first link leads to the ending, or to the next lesson if that is unread.
+// It should be offered even before the challenge is solved. The other link leads to the next unsolved challenge.
 func (m *Model) NextLinks(name string) (links []NextLink) {
 	lesson := m.Challenge(name).After
 	next := m.NextLesson(lesson)
@@ -123,7 +123,7 @@ func (m *Model) NextLinks(name string) (links []NextLink) {
 	return links
 }
 
-// The values of a challenge's Kind, for the scene, which does not know package web.
+// The values of web.Challenge.Kind, repeated here so that the drawing code need not import package web.
 const (
 	KindVotes = web.KindVotes
 	KindLogs  = web.KindLogs
@@ -151,7 +151,7 @@ func (m *Model) ChallengeItems() []ChallengeItem {
 // featuredKinds are the kinds of the challenges on the course page, in order.
 var featuredKinds = []string{web.KindVotes, web.KindNode, web.KindLogs, web.KindRule}
 
-// FeaturedChallenges returns the first unsolved challenge of each kind, or its last one if all are solved.
+// FeaturedChallenges returns one challenge of each kind: the first unsolved one, or the last one if all are solved.
 func (m *Model) FeaturedChallenges() (featured []ChallengeItem) {
 	all := m.ChallengeItems()
 	for _, kind := range featuredKinds {

@@ -14,7 +14,7 @@ type View string
 const (
 	ViewLessons    View = "course"
 	ViewChallenges View = "challenges"
-	ViewEnding     View = "ending" // of the one-hour path
+	ViewEnding     View = "ending" // the ending of the one-hour path
 )
 
 // ParseView returns the view to which a fragment links, or "" if it is another link.
@@ -25,20 +25,20 @@ func ParseView(fragment string) View {
 	return ""
 }
 
-// QueryField is the name of the field for the reader's question.
+// QueryField is the name of the search field, in which the reader can type a question.
 const QueryField = "lesson-query"
 
 // page is the state of the course page.
 type page struct {
 	View View
 
-	Query        string       // the reader's question
-	QueryChanges int          // how often an action has replaced it; the field gets the focus each time
-	Results      []ask.Result // the closest questions
+	Query        string       // the text in the search field
+	QueryChanges int          // counts the actions that replaced Query; each change focuses the field
+	Results      []ask.Result // the frequently asked questions that best match Query
 
 	openChapter   string // the title of the chapter that the reader has opened; "" if they have closed it
 	chapterChosen bool   // the reader has opened or closed a chapter, so openChapter applies
-	justToggled   bool   // they have not changed the query since
+	justToggled   bool   // they toggled a chapter, and have not changed the query since
 	lastLesson    string // the lesson from which the reader came to the course page; "" if there is none
 }
 
@@ -49,7 +49,7 @@ type Item struct {
 	Read            bool // they have reached its end
 	Answered        int  // the number of its questions that they have answered
 	TaskSolved      bool // they have reached the goals of its "Try it yourself"
-	ChallengeSolved bool // they have solved the challenge in which it ends
+	ChallengeSolved bool // they have solved the challenge at the end of the lesson
 
 	Score Score // the result of their current attempt at a quiz; zero until that attempt has ended
 }
@@ -81,7 +81,7 @@ type Chapter struct {
 	Lessons       []Item
 	Done          int  // the number of finished lessons
 	Open          bool // the course page lists its lessons
-	JustOpened    bool // the reader's last action on the page opened it
+	JustOpened    bool // the reader has just opened it
 }
 
 // Chapters returns the chapters in order. At most one of them is open.
@@ -107,8 +107,8 @@ func (m *Model) Chapters() []Chapter {
 	return chapters
 }
 
-// shownChapter returns the title of the open chapter. Until the reader chooses one, that is the chapter of the lesson that
-// they came from, or else of the lesson to take next.
+// shownChapter returns the title of the open chapter. By default, it is the chapter of the lesson that the reader came
+// from, or else the chapter of the lesson that they should take next.
 func (m *Model) shownChapter() string {
 	if m.chapterChosen {
 		return m.openChapter
@@ -133,7 +133,7 @@ func (m *Model) ResetPage(lastLesson string) {
 	m.page = page{lastLesson: lastLesson}
 }
 
-// SetQuery sets the reader's question, and finds the closest ones.
+// SetQuery sets the text of the search field, and updates Results.
 func (m *Model) SetQuery(text string) {
 	m.Query, m.justToggled = text, false
 	if m.index != nil {
@@ -144,7 +144,8 @@ func (m *Model) SetQuery(text string) {
 // IsIndexing reports whether BuildIndex has work to do.
 func (m *Model) IsIndexing() bool { return m.index != nil && !m.index.IsBuilt() }
 
-// BuildIndex works on the index of the questions until it is late, and reports whether it has finished.
+// BuildIndex continues to build the search index until isLate returns true, and reports whether the index is complete.
+// If isLate is nil, it builds the whole index.
 func (m *Model) BuildIndex(isLate func() bool) bool {
 	m.index.Build(isLate)
 	m.SetQuery(m.Query)
@@ -158,7 +159,7 @@ func (m *Model) HasQuery() bool { return strings.TrimSpace(m.Query) != "" }
 type Totals struct {
 	Read              int // lessons
 	Answered          int // questions
-	Tasks, Challenges int // solved ones
+	Tasks, Challenges int // solved
 }
 
 // Totals returns what the reader has done in the lessons and challenges that are loaded.

@@ -13,8 +13,8 @@ import (
 	"glassraft/web"
 )
 
-// Model holds the lessons, challenges and scripts that can be opened without a file. The zero value has
-// not loaded any.
+// Model holds the built-in lessons, challenges and scripts, and the reader's progress. In the zero value, nothing is
+// loaded yet.
 type Model struct {
 	Lessons    []web.Lesson // in the order of the course
 	Challenges []web.Challenge
@@ -26,9 +26,10 @@ type Model struct {
 
 	lessonsLoading, questionsLoading, challengesLoading, scriptsLoading bool
 
-	Questions      []web.Question
-	QuestionsError string     // why they could not be loaded; "" if there was no error
-	index          *ask.Index // nil until the lessons and the questions are loaded; a rollback need not undo its building
+	Questions      []web.Question // the frequently asked questions
+	QuestionsError string         // why they could not be loaded; "" if there was no error
+	// index is nil until the lessons and questions are loaded. It is a cache, so a rollback need not restore it.
+	index *ask.Index
 
 	page
 
@@ -131,9 +132,8 @@ func parseList[T any](f File) (items []T, err error) {
 	return items, nil
 }
 
-// TakePending returns and clears the lesson that the user asked for before the lessons were loaded. It
-// returns nil if no lesson is pending or its lists are still being loaded, and an error if they
-// could not be loaded.
+// TakePending returns and clears the place that the user asked for before the lessons were loaded. It returns nil if
+// nothing is pending, or if the lists that it needs are still loading. It returns an error if they failed to load.
 func (m *Model) TakePending() (*Place, error) {
 	pending := m.pending
 	if pending == nil || m.lessonsLoading {
@@ -152,7 +152,7 @@ func (m *Model) TakePending() (*Place, error) {
 	return pending, nil
 }
 
-// CancelPending forgets the lesson or the challenge that waits for its list.
+// CancelPending cancels the request for a lesson or a challenge whose list is still loading.
 func (m *Model) CancelPending() { m.pending, m.pendingChallenge = nil, ChallengePlace{} }
 
 // PendingName returns the name of the lesson or question that TakePending will return, or "" if nothing is pending.

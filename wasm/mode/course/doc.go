@@ -1,9 +1,9 @@
-// Package course holds what the page can open without a file: its own lessons and challenges, the reader's
-// progress in each, links to them, and etcd/raft's own interaction scripts. These lists and the questions for package ask
-// are files of the site, which are loaded on demand.
+// Package course holds the lists of built-in lessons and challenges, and of etcd/raft's own interaction scripts. It
+// resolves links to lessons and challenges, and tracks the reader's progress. The lists are fetched from the site on
+// demand, as are the frequently asked questions that package ask searches.
 //
-// It does not open lessons or scripts (package lesson does) or the course page (package navigation does), and does not
-// contain them (web/lessons does).
+// The lessons themselves are in web/lessons. Package lesson opens lessons and scripts, and package navigation opens the
+// course page.
 //
 // Read course.go (the lists), then place.go (which step a link leads to), progress.go (where the reader is),
 // achievements.go (what they have done), quiz.go (their score), path.go (which lesson comes next), ending.go,
@@ -11,25 +11,40 @@
 //
 //	lesson, at, err := m.Find(course.ParseLink("lesson.first-election.3"), window)
 //
+// # Terms
+//
+//	course page  the screen that lists the lessons and challenges
+//	path         the one-hour path: the introductory selection of lessons, marked by web.Lesson.IsShort
+//	ending       the summary screen that follows the last lesson of the path
+//	place        a lesson and a step in it, as named by a link or a button
+//	read         describes a lesson whose last step the reader has reached
+//	finished     describes a lesson that is read, and whose questions have all been answered; also called done
+//	task         the "Try it yourself" exercise of a lesson
+//	quiz         a lesson whose questions are scored; each question names the lesson that teaches its answer
+//	achievement  a stored string that records one thing that the reader has done
+//	rollback     restoring a copy of the model after a failed update (see wasm/app/transaction)
+//
 // # Progress
 //
-// The settings hold the step that the reader has reached in each lesson. What they have done is in the browser's storage under
-// the key glassraft.progress: the line "glassraft progress 1", and then one word on each line.
+// The step that the reader has reached in each lesson is saved with the settings. Achievements are saved in the
+// browser's storage under the key glassraft.progress, one per line, after the header line "glassraft progress 1". STEP
+// below is the name of a step.
 //
 //   - LESSON:read: the reader has reached the lesson's last step.
-//   - LESSON:answered:STEP: they have answered the question at the step with this name, rightly or not.
-//   - LESSON:right:STEP and LESSON:wrong:STEP: they have given such an answer there, at least once.
-//   - LESSON:attempt:N: they have begun attempt N at a quiz. The highest number is the current attempt, and the first
-//     attempt needs no such word.
+//   - LESSON:answered:STEP: they have answered the question at this step, correctly or not.
+//   - LESSON:right:STEP and LESSON:wrong:STEP: they have answered it correctly, or incorrectly, at least once.
+//   - LESSON:attempt:N: they have begun attempt N at a quiz. The highest number is the current attempt. The first
+//     attempt is implicit.
 //   - LESSON:attempt:N:STEP:VERDICT: the question at this step counts as right, wrong or skipped in that attempt.
 //   - LESSON:finished: they have read it and answered every question, or an earlier release counted it as finished.
-//   - LESSON:task: they have reached the goals of its “Try it yourself”.
+//   - LESSON:task: they have reached the goals of its task.
 //   - challenge.NAME:solved:MOVES: they have solved the challenge in this number of moves; the lowest number counts.
 //
-// Words are only added, and unknown ones are kept. Before a tab writes, it reads what is stored and merges it with its own
-// changes, so two tabs lose neither progress nor settings.
+// Achievements are never removed, even if this release doesn't recognise them. Before a browser tab writes, it reads
+// what is stored and merges it with its own changes, so two tabs lose neither progress nor settings.
 //
-// Progress in a lesson that was renamed, or merged into another (web/course.txt), counts for the lesson that took it over. If the
-// old lesson was finished, so is that one. If it was only begun, that one opens at the matching step, unless it has a step of its
-// own. No lesson's own progress is lowered.
+// When a lesson is renamed or merged into another (see web/course.txt), its progress carries over to the new lesson. If
+// the old lesson was finished, the new lesson is finished too. If it was only started, the new lesson opens at the
+// matching step, unless the reader already has a position in the new lesson. This never reduces the new lesson's
+// progress.
 package course

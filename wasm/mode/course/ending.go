@@ -16,19 +16,21 @@ func (m *Model) EndsPath(name string) bool {
 
 // Ending is what the page shows at the end of the one-hour path.
 type Ending struct {
-	Lessons   int
-	Recaps    []web.Lesson  // the lessons that it recalls with a picture
-	Challenge web.Challenge // the first unsolved one in which a lesson of the path ends, or else any; zero if all are solved
+	Lessons int          // the number of lessons on the path
+	Recaps  []web.Lesson // the lessons that are summarised with a picture
+	// Challenge is the challenge to suggest: the first unsolved one, preferring those that end a lesson of the path. It
+	// is zero if all are solved.
+	Challenge web.Challenge
 
-	Answered int        // the path's questions for which the reader's answer is known
-	Right    int        // those that they have never answered wrongly
-	Missed   []Question // those that they have never answered rightly
+	Answered int        // how many of the path's questions have a recorded right or wrong answer
+	Right    int        // how many of these were never answered incorrectly
+	Missed   []Question // the answered questions that were never answered correctly
 }
 
-// Question leads to a question of a lesson.
+// Question describes a question in a lesson: a link to its step, the title of the lesson, and the text of the question.
 type Question struct{ Link, Lesson, Text string }
 
-// Ending returns the end of the path, as far as the lessons and challenges are loaded.
+// Ending returns the contents of the ending, based on the lessons and challenges that are loaded so far.
 func (m *Model) Ending() (e Ending) {
 	var challenges []web.Challenge
 	for _, l := range m.Lessons {
@@ -62,8 +64,8 @@ func (m *Model) Ending() (e Ending) {
 	return e
 }
 
-// textOfStep returns the text or the question of a lesson's step, from 1. It plays the lesson that far, because a text can have
-// values from the run.
+// textOfStep returns the narration or the question of a step, counting from 1. It has to run the lesson up to that
+// step, because the text can include values from the run.
 func textOfStep(l web.Lesson, step int) string {
 	f, err := script.Parse(l.Text)
 	if err != nil {

@@ -6,8 +6,8 @@ import (
 	"glassraft/web"
 )
 
-// NextLesson returns the lesson to take after a lesson: the next one on the one-hour path, if both are on that path, and
-// otherwise the next one of the course. After the last lesson, it returns the zero value.
+// NextLesson returns the lesson to take after the named lesson. On the one-hour path, this is the path's next lesson.
+// Off the path or at its end, it is the next lesson of the course. After the last lesson, it returns the zero value.
 func (m *Model) NextLesson(name string) web.Lesson {
 	from := m.lessonsFrom(name)
 	if len(from) < 2 {
@@ -19,8 +19,8 @@ func (m *Model) NextLesson(name string) web.Lesson {
 	return from[1]
 }
 
-// SkippedLesson returns the lesson that follows a lesson in its chapter, if NextLesson skips it. Otherwise it returns the
-// zero value.
+// SkippedLesson returns the lesson that directly follows the named lesson in its chapter, if NextLesson skips it
+// because it is not on the path. Otherwise it returns the zero value.
 func (m *Model) SkippedLesson(name string) web.Lesson {
 	from := m.lessonsFrom(name)
 	if len(from) < 2 || from[1].Chapter != from[0].Chapter || from[1].Name == m.NextLesson(name).Name {
@@ -49,11 +49,11 @@ func (m *Model) lessonsFrom(name string) []web.Lesson {
 type Path struct {
 	Lessons     []Item
 	Done        int  // the number of finished lessons
-	Started     bool // the reader has opened at least one of the lessons
+	Started     bool // the reader has opened a lesson of the path, or Model.Latest is set
 	Minutes     int  // for all lessons together
 	MinutesLeft int
-	// Next is the lesson to take now. Once the path is finished, it is another lesson of the course, and once those are
-	// finished too, it is the zero value.
+	// Next is the lesson to take now, which need not be on the path. It is the zero value once all lessons of the
+	// course are finished.
 	Next Item
 }
 
@@ -81,7 +81,8 @@ func (m *Model) Path() Path {
 		p.Lessons = append(p.Lessons, l)
 	}
 	inProgress := slices.DeleteFunc(slices.Clone(all), func(l Item) bool { return l.Name != m.Latest || l.Read })
-	// Lessons that the reader has skipped, or whose questions they have, come after the rest of the path.
+	// Prefer the lesson in progress, and then the rest of the path. Only then return to lessons of the path that were
+	// skipped or have unanswered questions. The remaining lessons of the course come last.
 	for _, l := range slices.Concat(inProgress, p.Lessons[afterLastRead:], p.Lessons, all) {
 		if !l.Done {
 			p.Next = l

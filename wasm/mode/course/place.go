@@ -54,9 +54,10 @@ func (m *Model) Question(id string) web.Question {
 // trimPunctuation removes what a chat program may have added to the end of a link.
 func trimPunctuation(fragment string) string { return strings.TrimRight(fragment, ".,;:!?)]}>'\"") }
 
-// Find returns the lesson at a place, and the place with its current names. If the lists that it needs are not loaded
-// yet, it requests them and returns nil without an error; once they are loaded, TakePending returns the place. It
-// returns link.ErrBroken if a link names a lesson or a question that does not exist.
+// Find returns the lesson at a place, and the place with any former lesson or step name replaced by the current name.
+// If the lists that it needs are not loaded yet, it requests them and returns nil without an error; once they are
+// loaded, TakePending returns the place. It returns link.ErrBroken if a link names a lesson or a question that does not
+// exist.
 func (m *Model) Find(at Place, window *browser.Window) (*web.Lesson, Place, error) {
 	if at.Question != "" {
 		m.FetchQuestions(window)
@@ -90,7 +91,8 @@ func (m *Model) Find(at Place, window *browser.Window) (*web.Lesson, Place, erro
 
 func (m *Model) lacksQuestions(at Place) bool { return at.Question != "" && len(m.Questions) == 0 }
 
-// replacementStep returns the step that has taken over from one that a lesson no longer has. It returns any other step as it is.
+// replacementStep returns the name of the step that replaces a step that was removed from l. It returns any other name
+// unchanged.
 func replacementStep(l web.Lesson, step string) string {
 	for _, word := range strings.Fields(l.Was) {
 		if now, is := strings.CutPrefix(word, "."+step+"="); is {
@@ -100,8 +102,8 @@ func replacementStep(l web.Lesson, step string) string {
 	return step
 }
 
-// matchesOldName reports whether a place from an earlier version of the course is in this lesson, and at which
-// step. The place may have the lesson's old number instead of its name, such as 2a for 02a-first-election.
+// matchesOldName reports whether at refers to l by a former name (see web.Lesson.Was), and returns the corresponding
+// step of l. at.Name may also be just the lesson's former number, such as 2a for 02a-first-election.
 func matchesOldName(l web.Lesson, at Place) (step string, is bool) {
 	for _, word := range strings.Fields(l.Was) {
 		old, now, moved := strings.Cut(word, "=")
@@ -119,8 +121,8 @@ func matchesOldName(l web.Lesson, at Place) (step string, is bool) {
 	return step, is
 }
 
-// StepNumber returns the number of the place's step, from 1, given the names of the lesson's steps. If no step has
-// the place's name, it returns the step with the nearest lower number, and a message that says so.
+// StepNumber returns the position of at.Step in names, counting from 1. If no step has that name, it falls back to the
+// step whose name is the nearest lower number, or to the first step, and also returns a message for the reader.
 func (at Place) StepNumber(names []string) (step int, missing say.Text) {
 	if i := slices.Index(names, at.Step); i >= 0 || at.Step == "" {
 		return max(i, 0) + 1, ""
@@ -151,8 +153,8 @@ func (at Place) StepNumber(names []string) (step int, missing say.Text) {
 	return step, say.Sentences(missing, say.Fill("This is the nearest one, step {step}.", step))
 }
 
-// MistypedLinkError returns the error for a fragment that begins like none of our links. It wraps link.ErrBroken, and shows the
-// form that was probably meant.
+// MistypedLinkError returns the error for a fragment with an unknown prefix. The error wraps link.ErrBroken, and shows
+// the form that was probably meant.
 func MistypedLinkError(fragment string) error {
 	switch text := strings.ToLower(fragment); {
 	case strings.HasPrefix(text, linkPrefix):

@@ -72,11 +72,11 @@ func (m *Model) DecodeProgress(text string) {
 			m.RecordProgress(name, Progress{Step: step, Steps: steps, Done: done})
 		}
 	}
-	m.migrateProgress() // The lessons may have arrived before the settings.
+	m.migrateProgress() // The lessons may have been loaded before the settings.
 }
 
-// migrateProgress moves the progress in lessons of an earlier version of the course to those that took them over. It never lowers
-// the progress that these have.
+// migrateProgress transfers the progress in renamed or merged lessons to the lessons that replaced them (see
+// web.Lesson.Was). It never reduces the progress that a new lesson already has.
 func (m *Model) migrateProgress() {
 	progress := maps.Clone(m.progress) // Copy on write: a rollback may restore a model that shares the old map.
 	for _, l := range m.Lessons {
@@ -92,7 +92,7 @@ func (m *Model) migrateProgress() {
 				delete(progress, old)
 			}
 			for _, rest := range m.achievedWith(old + ":") {
-				if !merged || ":"+rest == finishedSuffix { // The questions of a merged lesson are other ones.
+				if !merged || ":"+rest == finishedSuffix { // A merged lesson had different questions.
 					m.achieve(l.Name + ":" + rest)
 				}
 			}
@@ -101,7 +101,8 @@ func (m *Model) migrateProgress() {
 	m.progress, m.encodedProgress = progress, encodeProgress(progress)
 }
 
-// matchingStep returns the step of a lesson that matches a step of one that was merged into it, and its number of steps.
+// matchingStep maps oldStep of the lesson old, which was merged into l, to a step of l. It also returns the number of
+// steps in l.
 func matchingStep(l web.Lesson, old string, oldStep int) (step, steps int) {
 	f, err := script.Parse(l.Text)
 	if err != nil {

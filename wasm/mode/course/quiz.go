@@ -5,7 +5,7 @@ import (
 	"strconv"
 )
 
-// This file keeps the attempts at a quiz, which is a lesson whose questions name the lessons that teach their answers.
+// This file records and scores the reader's attempts at a quiz.
 
 // Verdict says how a question counts in the current attempt at a quiz.
 type Verdict string
@@ -17,10 +17,10 @@ const (
 	Skipped Verdict = "skipped" // the reader saw the answer before giving one
 
 	Unseen   Verdict = "unseen"   // they have neither answered the question nor seen its answer
-	Unscored Verdict = "unscored" // they answered it in a release that kept no attempts
+	Unscored Verdict = "unscored" // they answered it in a release that didn't record attempts
 )
 
-// IsFinal reports whether the verdict stands for the rest of the attempt.
+// IsFinal reports whether the verdict can no longer change during this attempt.
 func (v Verdict) IsFinal() bool { return v != Unseen && v != Unscored }
 
 // attempt returns the number of the current attempt at a quiz, from 1.
@@ -68,7 +68,7 @@ func (m *Model) RecordVerdict(quiz, step string, v Verdict) {
 // Score is the result of the current attempt at a quiz.
 type Score struct {
 	Right, Questions int
-	Missed           []Miss // the other questions, in order
+	Missed           []Miss // the questions that don't count as right, in order
 }
 
 // Miss is a question that doesn't count as right.
@@ -91,7 +91,8 @@ func (m *Model) Score(quiz string) (s Score) {
 	return s
 }
 
-// hasEndedAttempt reports whether an attempt has ended: the reader left the quiz at its last step, or every verdict is final.
+// hasEndedAttempt reports whether the current attempt has ended: the reader's position is the quiz's last step, or
+// every verdict is final.
 func (m *Model) hasEndedAttempt(quiz string) bool {
 	r, opened := m.ProgressIn(quiz)
 	isOpen := func(q Miss) bool { return !q.Verdict.IsFinal() }

@@ -15,7 +15,7 @@ import (
 
 var exampleQueries = []say.Text{"Why not four nodes?", "What is split brain?", "Can a request run twice?"}
 
-// drawAsk draws the field for a question, and below it the closest questions or some examples.
+// drawAsk draws the search field, and below it the matching questions or some example queries.
 func drawAsk(b *ui.Builder, m *app.Model, page string) {
 	c := &m.Course
 	box := b.Add(page, "course.ask", "div", "class", "course-ask", "role", "search", "data-reveal", ui.When(c.HasQuery(), "yes"))
@@ -60,7 +60,8 @@ func askStatus(c *course.Model) say.Text {
 	return say.Count(len(c.Results), "The closest question", "The {n} closest questions")
 }
 
-// drawResult draws a question with its answer, as a button that opens its step or section. The single file has no manual to open.
+// drawResult draws a question and its answer, as a button that opens the lesson's step or the manual's section. If the
+// web app runs from a local file, there is no manual, so buttons that lead there are disabled.
 func drawResult(b *ui.Builder, m *app.Model, item string, r ask.Result) {
 	opens := r.Lesson != "" || m.Window.HasSite()
 	button := b.Add(item, item+".button", "button", "type", "button", "data-act", string(action.OpenAnswer), "data-arg", r.ID,

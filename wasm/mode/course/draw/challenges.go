@@ -28,7 +28,7 @@ func drawFeaturedChallenges(b *ui.Builder, m *app.Model, page string) {
 	}
 }
 
-// drawChallengesPage draws all challenges by chapter. Nothing here tells which of the unsolved ones are impossible.
+// drawChallengesPage draws all challenges by chapter. It must not reveal which unsolved challenges are impossible.
 func drawChallengesPage(b *ui.Builder, m *app.Model) {
 	page := b.Add(ui.RootCourse, "challenges.page", "div", "class", "course-page", "data-page", "challenges", "data-testid", "challenge-list")
 	all := m.Course.ChallengeItems()
@@ -53,7 +53,7 @@ func drawChallengesPage(b *ui.Builder, m *app.Model) {
 	drawOwnLessons(b, m, page)
 }
 
-// drawChallengesHead draws the title, the player's progress or why there are no challenges, and the big button.
+// drawChallengesHead draws the title, the player's progress or why there are no challenges, and the primary button.
 func drawChallengesHead(b *ui.Builder, m *app.Model, page string, all []course.ChallengeItem) {
 	head := b.Add(page, "challenges.head", "div", "class", "course-head")
 	heading := b.Add(head, "challenges.words", "div")
@@ -127,7 +127,8 @@ func describeSolved(c course.ChallengeItem) say.Text {
 	return say.Count(c.Moves, "Solved in {n} move, the best known", "Solved in {n} moves, the best known")
 }
 
-// challengePictures hold the class and the path of each shape, in a view box of 64 by 64.
+// challengePictures holds the icon for each kind of challenge, as pairs of a CSS class and an SVG path in a 64 by 64
+// view box.
 var challengePictures = map[string][][2]string{
 	course.KindVotes: {
 		{"t1 solid", "M32 3a8 8 0 1 0 .01 0"},

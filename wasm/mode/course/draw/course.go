@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// Look returns what the course page shows. It covers the whole run.
+// Look returns the drawing settings for the course page, which hides the run completely.
 func Look(m *app.Model) ui.Look {
 	look := ui.UsualLook(m)
 	look.Parts, look.Screen = ui.PartMenus, drawCoursePage
@@ -27,8 +27,9 @@ func Look(m *app.Model) ui.Look {
 	return look
 }
 
-// drawCoursePage draws the course: the one-hour path, the chapters, some challenges, the user's own lessons, and the ways to
-// scripts. Its other views are the list of all challenges, and the ending.
+// drawCoursePage draws the current view of the course page: the list of all challenges, the ending, or the main view.
+// The main view has the one-hour path, the search field, the chapters, some challenges, the user's own lessons, and
+// buttons for scripts.
 func drawCoursePage(b *ui.Builder, m *app.Model) {
 	if m.Navigation.ShowsChallenges() {
 		b.AddGroup("challenges.page", nil, func() { drawChallengesPage(b, m) })
@@ -54,12 +55,12 @@ func drawCoursePage(b *ui.Builder, m *app.Model) {
 	})
 }
 
-// drawCourseHead draws the title, the reader's progress or why there are no lessons, and the big button.
+// drawCourseHead draws the title, the reader's progress or why there are no lessons, and the primary button.
 func drawCourseHead(b *ui.Builder, m *app.Model, page string, path course.Path) {
 	head := b.Add(page, "course.head", "div", "class", "course-head")
 	heading := b.Add(head, "course.words", "div")
 	failed := len(m.Course.Lessons) == 0 && !m.Course.IsLoading()
-	// The title has the focus at first, and gets it back when the button for another try disappears.
+	// The title gets the focus at first, and again when the "Try again" button disappears.
 	b.Text(heading, "course.title", "h2", "Raft in one hour", "tabindex", "-1", "data-focus", strconv.FormatBool(failed))
 	switch {
 	case failed:
@@ -70,6 +71,7 @@ func drawCourseHead(b *ui.Builder, m *app.Model, page string, path course.Path) 
 		b.Text(heading, "course.status", "p", describePath(path), "role", "status", "data-testid", "course-status")
 	}
 
+	// Omit the Back button if the primary button already returns to the lesson that is open behind the course page.
 	covered := m.Session.Mode().Bookmark()
 	bigButtonLeadsBack := course.IsLink(covered.Link) && course.ParseLink(covered.Link).Name == path.Next.Name && !covered.OwnEvents
 	if !bigButtonLeadsBack || m.Editor.Open {
@@ -103,7 +105,7 @@ func drawCourseBack(b *ui.Builder, m *app.Model, head string) {
 		"data-act", string(action.CloseCourse), "data-testid", string(action.CloseCourse), "aria-keyshortcuts", "Escape")
 }
 
-// backLabels name what the course page covers.
+// backLabels maps the mode that is open behind the course page to the label of the Back button.
 var backLabels = map[session.ModeName]say.Text{
 	session.ModeLesson: "Back to the lesson", session.ModeScript: "Back to the script", session.ModeLogs: "Back to the report",
 	session.ModeChallenge: "Back to the challenge",
@@ -127,13 +129,13 @@ func describePath(p course.Path) say.Text {
 	return say.Sentences(text, say.Count(p.MinutesLeft, "You have done {count}, with about {n} minute to go.", "You have done {count}, with about {n} minutes to go.", p.Done))
 }
 
-// addLessonLink adds an empty link that opens a lesson where the reader left it, also in a new tab.
+// addLessonLink adds an empty link that resumes a lesson. It has a real href, so that it can be opened in a new tab.
 func addLessonLink(b *ui.Builder, m *app.Model, parent, key string, l course.Item, testID string, pairs ...string) string {
 	pairs = append(pairs, "href", "#"+m.Course.ResumeLink(l.Name))
 	return b.Add(parent, key, "a", append(pairs, "data-act", string(action.OpenLesson), "data-arg", l.Name, "data-testid", testID)...)
 }
 
-// drawPath draws the lessons of the one-hour path as stops on a line.
+// drawPath draws the lessons of the one-hour path as points along a line.
 func drawPath(b *ui.Builder, m *app.Model, page string, path course.Path) {
 	list := b.Add(page, "course.path", "ul", "class", "course-path", "aria-label", "The one-hour path")
 	for i, l := range path.Lessons {
@@ -150,7 +152,7 @@ func drawPath(b *ui.Builder, m *app.Model, page string, path course.Path) {
 	}
 }
 
-// drawTotals tells apart what the reader has read, answered and solved, once there is something.
+// drawTotals draws how much the reader has read, answered and solved. It draws nothing if all counts are zero.
 func drawTotals(b *ui.Builder, m *app.Model, page string) {
 	t := m.Course.Totals()
 	if t == (course.Totals{}) {
@@ -195,7 +197,7 @@ func drawContents(b *ui.Builder, m *app.Model, page string) {
 	if !m.Appearance.Presenting {
 		b.ActionButton(bar, m, action.BrowseSource, "")
 	}
-	if ui.IsEnabled(m, action.OpenDifferences) { // The single file has no guide.
+	if ui.IsEnabled(m, action.OpenDifferences) { // A local file comes without the manual.
 		b.ActionButton(bar, m, action.OpenDifferences, "")
 		b.ActionButton(bar, m, action.OpenManual, "")
 	}
@@ -282,13 +284,13 @@ func drawOwnLessons(b *ui.Builder, m *app.Model, page string) {
 	}
 }
 
-// actionCard is a card that runs an action.
+// actionCard is a large button with a title and a description, which runs an action.
 type actionCard struct {
 	action      action.ID
 	name, about say.Text
 }
 
-// scriptCards lead from the end of the course page to scripts.
+// scriptCards are the buttons in the Scripts section, at the bottom of the course page.
 var scriptCards = []actionCard{
 	{action.NewScript, "Write a script", "Commands, and what you expect of them"},
 	{action.ListScripts, "etcd/raft’s own scripts", "The library’s tests, one command at a time"},

@@ -16,10 +16,12 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// drawEnding draws the end of the one-hour path: three pictures from its lessons, and three ways on.
+// drawEnding draws the ending of the one-hour path: three pictures from its lessons, and up to three suggestions for
+// what to do next.
 func drawEnding(b *ui.Builder, m *app.Model) {
 	const page = "ending.page"
-	stamp := [3]any{m.Course.EncodeAchievements(), len(m.Course.Challenges), m.Navigation.CoveredMode()} // Each ring has to play its lesson.
+	// Cache the group, because drawing each picture requires running its lesson.
+	stamp := [3]any{m.Course.EncodeAchievements(), len(m.Course.Challenges), m.Navigation.CoveredMode()}
 	b.AddGroup(page, stamp, func() {
 		e := m.Course.Ending()
 		b.Add(ui.RootCourse, page, "div", "class", "course-page course-ending", "data-page", "course", "data-testid", "ending")
@@ -31,7 +33,7 @@ func drawEnding(b *ui.Builder, m *app.Model) {
 		recaps := b.Add(page, "ending.recaps", "div", "class", "recaps")
 		for _, l := range e.Recaps {
 			key := b.Add(recaps, "ending.recap."+l.Name, "div", "data-testid", "recap")
-			if still, err := app.NewStill(l, ringSize); err == nil { // Without its picture, the ending still has its words.
+			if still, err := app.NewStill(l, ringSize); err == nil { // If this fails, the text is still shown.
 				drawRing(b, key, still)
 			}
 			b.Text(key, key+".title", "h3", l.Recap.Title)
@@ -43,12 +45,13 @@ func drawEnding(b *ui.Builder, m *app.Model) {
 
 var ringSize = stage.Size{Width: 484, Height: 424}
 
-// drawRing draws the nodes, bands and walls of another model, as a picture that nobody can operate.
+// drawRing draws a non-interactive picture of the nodes, bands and walls of still, which is a separate app.Model. It
+// draws them with its own Builder, and then copies the elements into b.
 func drawRing(b *ui.Builder, parent string, still *app.Model) {
 	var own ui.Builder
 	var look ui.Look
 	look.Stage.Past = card.PastBands(still.Session.History(), card.Show{Copies: true})
-	if len(look.Stage.Past) < 2 { // The point of a recap is how two bands meet.
+	if len(look.Stage.Past) < 2 { // A recap should show two majorities that overlap, so include the votes.
 		look.Stage.Past = card.PastBands(still.Session.History(), card.Show{Votes: true, Copies: true})
 	}
 	own.BeginPicture(look)
@@ -60,7 +63,8 @@ func drawRing(b *ui.Builder, parent string, still *app.Model) {
 	view := still.Stage.Plan().View
 	box := ui.Coord(view.Left) + " " + ui.Coord(view.Top) + " " + ui.Coord(view.Right-view.Left) + " " + ui.Coord(view.Bottom-view.Top)
 	svg := b.Add(parent, parent+".ring", "svg:svg", "class", "stage", "viewBox", box, "aria-hidden", "true")
-	copies := map[string]string{ui.RootLinks: svg, ui.RootNodes: svg, ui.RootOverlay: svg} // by the key of the original
+	// copies maps the key of each original element to the key of its copy.
+	copies := map[string]string{ui.RootLinks: svg, ui.RootNodes: svg, ui.RootOverlay: svg}
 	for _, e := range elements {
 		if to, isOnStage := copies[e.Parent]; isOnStage {
 			copies[e.Key] = b.Add(to, svg+"."+e.Key, e.Tag)
