@@ -8,11 +8,12 @@ import (
 	"glassraft/wasm/internal/filekind"
 )
 
-// membersReadMax limits the members of an archive whose beginnings are unpacked. The others count by their names.
+// membersReadMax limits how many files of an archive are classified by their first bytes. The remaining files are
+// classified by name alone.
 const membersReadMax = 200
 
-// kindOfZip returns the kind that stands for all members of a zip archive. A damaged archive is a document: grading says
-// what is wrong with it.
+// kindOfZip classifies a zip archive by the files in it, as homework results, logs or a document. A damaged archive
+// counts as a document, so that it goes to the grader, which reports the damage.
 func kindOfZip(file io.ReaderAt, size int64) filekind.Kind {
 	archive, _ := zip.NewReader(file, size) // It also returns a reader with ErrInsecurePath, which doesn't matter here.
 	if archive == nil || slices.ContainsFunc(archive.File, isPartOfDocument) {
@@ -41,7 +42,7 @@ func isPartOfDocument(member *zip.File) bool {
 	return member.Name == "[Content_Types].xml" || member.Name == "mimetype"
 }
 
-// headOf returns as much of the beginning of a member as can be unpacked.
+// headOf returns up to filekind.HeadBytes from the start of a member, or as much as can be unpacked.
 func headOf(member *zip.File) []byte {
 	const encrypted = 1
 	if member.Flags&encrypted != 0 {

@@ -8,7 +8,8 @@ import (
 	"glassraft/core/find"
 )
 
-// findLosingMove returns the number of the move after which a result's goals were out of reach, or 0.
+// findLosingMove takes the text of a challenge with a player's result, and returns the number of the move after which
+// the goals could no longer be reached. It returns 0 if it finds no such move (see find.LosingMove).
 func findLosingMove(result string) ([]byte, error) {
 	c, err := challenge.Parse(result)
 	if err != nil {

@@ -1,13 +1,13 @@
-// Command worker runs the page's slow or rarely needed tasks: it exports a run in the formats of other tools, encodes links as
-// QR codes, explains the logs of a real cluster, grades results, checks lessons, looks into archives, and searches for runs
-// and for the move that lost a challenge.
+// Command worker runs the web app's slow or rarely needed tasks. It exports runs for other tools, generates QR codes,
+// analyses the logs of real clusters, grades homework, lints lessons, classifies zip archives, searches for runs, and
+// finds the move that lost a challenge.
 //
-// It is a program of its own so that the page starts faster, and it is loaded on demand. The exporters alone, with the part of the
-// raft library that writes its own trace (build tag with_tla), would make up a tenth of the page.
+// It is a separate WebAssembly module that is loaded on demand, so that the web app starts faster. The exporters alone,
+// together with etcd/raft's tracing code (build tag with_tla), would make up a tenth of the main module.
 //
-// It runs one task in a Web Worker and exits, so the page stays responsive. It knows nothing about the page:
-// web/src/worker-client.js starts it, and web/src/worker/task.js sets the task and returns the result.
+// It runs in a Web Worker, so the page stays responsive, and it exits after one task. It has no access to the page's
+// state: web/src/worker-client.js starts it, and web/src/worker/task.js passes in the task and returns the result.
 //
-// Read main.go (the tasks), then export.go, qrcode.go, logs.go, grade.go, archive.go, find.go and dead_end.go.
-// main_other.go is for all other platforms.
+// Start with runTask in main.go, which dispatches to the other files. main_other.go lets the package build on other
+// platforms.
 package main

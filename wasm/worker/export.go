@@ -10,7 +10,7 @@ import (
 	"glassraft/core/script"
 )
 
-// exporters write a run in each export format, by the names that the page's actions use.
+// exporters maps the format names that wasm/dialogs/share uses to the functions that write those formats.
 var exporters = map[string]func(io.Writer, core.Config, []core.Event) error{
 	"trace":   export.Trace,
 	"shiviz":  export.ShiViz,

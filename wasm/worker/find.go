@@ -38,18 +38,18 @@ func runSearchTask(input []byte, onProgress func(run int)) ([]byte, error) {
 	return []byte(text), err
 }
 
-// worldAfter returns the world whose runs continue a history. It checks single steps only if the history does, because
-// the page must see the same violations on the branch that it gets. Its runs don't vary, because that makes some twice as long,
-// and shrinking those takes too long in a browser.
+// worldAfter returns the search settings for random runs that continue from h. CheckSteps is on only if it is on in h,
+// because the web app must see the same violations when it replays the branch that was found. Vary is off, because it
+// makes some runs twice as long, and shrinking such runs takes too long in a browser.
 func worldAfter(h *history.History) find.World {
 	w := find.Usual()
 	w.Config.CheckSteps, w.Vary = false, false
 	return w.After(h)
 }
 
-// searchRuns tries one shard of the random continuations of a run, until one meets a condition. Its arguments are
-// "shard shards runs condition", and it returns the match as "run events". Without a match it returns "", or "gap runs
-// reason" if a check was off or undecided in some runs.
+// searchRuns tries one shard of the random continuations of h, until a run meets the condition. args has the form
+// "SHARD SHARDS RUNS CONDITION". For a match, it returns "SEED EVENTS" (see find.Found). Otherwise it returns "", or
+// "gap RUNS REASON" if a check was off or undecided in that many runs (see find.Gap).
 func searchRuns(args string, h *history.History, onProgress func(run int)) (string, error) {
 	s := find.Search{World: worldAfter(h), Workers: 1, Progress: func(r find.Result) { onProgress(r.Done) }}
 	condition, err := parseArguments(args, &s.Shard, &s.Shards, &s.Runs)
@@ -77,8 +77,8 @@ func searchRuns(args string, h *history.History, onProgress func(run int)) (stri
 	return "", nil
 }
 
-// findBranch returns the simplest events that lead from the current event to a condition. Its arguments are "run events
-// condition", where the two numbers are the result of searchRuns.
+// findBranch shrinks the run that searchRuns found, and returns the simplest events that lead from the current event to
+// the condition. args has the form "SEED EVENTS CONDITION".
 func findBranch(args string, h *history.History, _ func(int)) (string, error) {
 	var found find.Found
 	condition, err := parseArguments(args, &found.Seed, &found.Events)

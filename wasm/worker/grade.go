@@ -11,13 +11,14 @@ import (
 	"glassraft/web"
 )
 
-// playedMoves is the part of an answer that spares the next task from playing the same moves again. The page ignores it.
+// playedMoves caches the outcomes of the moves that have been replayed. It is returned with the grades, and the web app
+// passes it back unread with the next grading task, which then doesn't replay the same moves.
 type playedMoves struct {
 	Played       grade.Played
-	Translations map[string]string // of the outcomes' notes, which can only be translated while they are made
+	Translations map[string]string // for the outcomes' notes, which can be translated only when they are created
 }
 
-// readJSON decodes a file, if there is one.
+// readJSON decodes the first file, if there is one.
 func readJSON(files []grade.File, into any) error {
 	if len(files) == 0 {
 		return nil
@@ -29,8 +30,9 @@ func readJSON(files []grade.File, into any) error {
 	return json.Unmarshal(text, into)
 }
 
-// gradeFiles grades what was dropped on the page, and encodes the table for wasm/mode/challenge/grades. settings and the earlier answer have at most one
-// file each, in JSON. texts is the catalogue in use, or nil.
+// gradeFiles grades the files that the user dropped on the page, and returns the table as JSON for
+// wasm/mode/challenge/grades. settings and earlier hold at most one JSON file each; earlier is the output of the
+// previous call. texts is the current translation catalogue, or nil.
 func gradeFiles(in grade.Input, settings, earlier []grade.File, texts say.Catalogue, progress func(float64)) ([]byte, error) {
 	cache := playedMoves{Played: grade.Played{}, Translations: map[string]string{}}
 	if err := errors.Join(readJSON(settings, &in.Settings), readJSON(earlier, &cache)); err != nil {
@@ -54,7 +56,7 @@ func gradeFiles(in grade.Input, settings, earlier []grade.File, texts say.Catalo
 	if err != nil {
 		return nil, err
 	}
-	csv := grade.CSV(t) // It stays English, for the scripts that teachers run on it.
+	csv := grade.CSV(t) // The CSV is not translated, because teachers process it with scripts.
 	translate(t)
 	for _, outcomes := range cache.Played {
 		for _, o := range outcomes {
@@ -67,7 +69,8 @@ func gradeFiles(in grade.Input, settings, earlier []grade.File, texts say.Catalo
 	}{table.Answer{Table: *t, CSV: csv, Settings: in.Settings}, cache})
 }
 
-// translate translates the texts that were filled in here, which the page's program can't look up.
+// translate translates the table's strings in place. The main module can't do that, because the translation of a string
+// from say.Fill is known only to the program that built the string.
 func translate(t *table.Table) {
 	for i := range t.Rows {
 		r := &t.Rows[i]

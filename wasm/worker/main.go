@@ -15,8 +15,8 @@ import (
 	"glassraft/wasm/mode/lesson/lint"
 )
 
-// main runs the task that worker/task.js has stored in globalThis.glassraftTask as { kind, input }. It answers by setting either
-// the property content (a Uint8Array) or error (a string in the reader's language).
+// main runs the task that worker/task.js has stored in globalThis.glassraftTask as { kind, input }. It responds by
+// setting one of two properties on that object: content (a Uint8Array) or error (a string in the user's language).
 func main() {
 	texts := catalogue.Unpack(js.Global().Get("glassraftCatalogue").String())
 	say.Use(texts)
@@ -31,8 +31,8 @@ func main() {
 	task.Set("content", bytes)
 }
 
-// runTask runs a task of the given kind. Its input is a list of files for logs and archives, several such lists for grade,
-// and a Uint8Array for all others.
+// runTask runs a task of the given kind. input is a list of files for "logs" and "archives", an object with several
+// such lists for "grade", and a Uint8Array for all other kinds.
 func runTask(kind string, input js.Value, texts say.Catalogue) ([]byte, error) {
 	switch kind {
 	case "logs":
@@ -46,7 +46,7 @@ func runTask(kind string, input js.Value, texts say.Catalogue) ([]byte, error) {
 	case "find":
 		return runSearchTask(bytesFromJS(input), throttledProgress[int]())
 	case "losing-move":
-		debug.SetGCPercent(400) // The search makes much garbage, and keeps little.
+		debug.SetGCPercent(400) // The search allocates a lot, but its live heap is small.
 		return findLosingMove(string(bytesFromJS(input)))
 	case "lint":
 		return lint.JSON(string(bytesFromJS(input)))
@@ -85,7 +85,7 @@ func kindsOfArchives(files js.Value) (kinds []byte, err error) {
 	return kinds, nil
 }
 
-// blob reads parts of a JavaScript File.
+// blob implements io.ReaderAt for a JavaScript File.
 type blob struct{ file js.Value }
 
 func (b blob) ReadAt(to []byte, offset int64) (int, error) {
@@ -101,7 +101,7 @@ func readBlob(blob js.Value) js.Value {
 	return js.Global().Get("Uint8Array").New(js.Global().Get("FileReaderSync").New().Call("readAsArrayBuffer", blob))
 }
 
-// catchReadError, if deferred, turns the exception of readBlob into an error.
+// catchReadError turns a JavaScript exception thrown by readBlob into an error. It must be deferred.
 func catchReadError(err *error) {
 	switch thrown := recover().(type) {
 	case nil:

@@ -7,13 +7,13 @@ import (
 	"rsc.io/qr"
 )
 
-// quietZone is the width of the blank margin that scanners need around a QR code, in modules.
+// quietZone is the width of the blank margin that scanners need around a QR code, in modules (the code's squares).
 const quietZone = 4
 
 // encodeQRCode draws a text as a QR code for an SVG. It returns the viewBox, a bar (|), and the path of
 // the dark modules, each of which is one unit wide.
 func encodeQRCode(text string) ([]byte, error) {
-	drawn, err := qr.Encode(text, qr.L) // Screens are clean, so little error correction is enough, and that makes the modules larger.
+	drawn, err := qr.Encode(text, qr.L) // A screen needs little error correction, and less of it makes the modules larger.
 	if err != nil {
 		return nil, err
 	}
