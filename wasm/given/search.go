@@ -7,8 +7,9 @@ import (
 	"glassraft/core/say"
 )
 
-// The search goes backwards through the terms, and asks which node can have won each. It starts with every node bound,
-// which means that the node's log is known, and frees nodes as it goes. It misses no run, for these reasons:
+// The search goes backwards through the terms, and asks which node can have won each. A node is bound while its log is
+// known, and the search frees nodes as it goes. findPlan starts with every node bound, but refute starts with only the
+// nodes whose logs were given. The search misses no run, for these reasons:
 //
 //  1. A node never acts in a term after it has acted in a later one. So the events of any run can be sorted by term
 //     without changing the resulting logs.
@@ -21,8 +22,8 @@ import (
 //     prefixes of a log that stays bound. We can treat that node as the term's leader, because it has the same entries
 //     from earlier terms as the real leader.
 //  6. So the search only has a choice in a term without entries. Either nobody won that term, or its leader replicated
-//     older entries and left none of its own. We then treat the bound node with the longest prefix of that leader's log
-//     as the leader.
+//     older entries and left none of its own. In the second case, we treat the bound node with the longest prefix of
+//     that leader's log as the leader.
 //
 // One case remains. The leader in step 6 may have won thanks to a vanished entry: one that has since been overwritten
 // on every node. Plans never use such entries. So before we answer No, we repeat the search in lenient mode, which

@@ -102,8 +102,9 @@ type NextLink struct {
 }
 
 // NextLinks returns up to two links to offer after a challenge, the primary link first. If the reader has read the
-// lesson that prepares for the challenge, the first link leads to the ending, or to the next lesson if that is unread.
-// It should be offered even before the challenge is solved. The other link leads to the next unsolved challenge.
+// lesson that prepares for the challenge, the first link leads to the ending if that lesson ends the path. Otherwise it
+// leads to the next lesson if that is unread, skipping any lessons of the path that are already read. This link should
+// be offered even before the challenge is solved. The other link leads to the next unsolved challenge.
 func (m *Model) NextLinks(name string) (links []NextLink) {
 	lesson := m.Challenge(name).After
 	next := m.NextLesson(lesson)

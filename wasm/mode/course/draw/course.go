@@ -71,7 +71,8 @@ func drawCourseHead(b *ui.Builder, m *app.Model, page string, path course.Path) 
 		b.Text(heading, "course.status", "p", describePath(path), "role", "status", "data-testid", "course-status")
 	}
 
-	// Omit the Back button if the primary button already returns to the lesson that is open behind the course page.
+	// Omit the Back button if the primary button already returns to the lesson that is open behind the course page,
+	// unless the editor is open.
 	covered := m.Session.Mode().Bookmark()
 	bigButtonLeadsBack := course.IsLink(covered.Link) && course.ParseLink(covered.Link).Name == path.Next.Name && !covered.OwnEvents
 	if !bigButtonLeadsBack || m.Editor.Open {
