@@ -82,14 +82,14 @@ func (c *Checker) majorityHasEntry(voters []core.NodeID, id core.LogID) bool {
 
 // replicaSet says which voters of a set have an entry on disk.
 type replicaSet struct {
-	set    say.Text // a template for the voters
-	voters []core.NodeID
-	have   []core.NodeID
+	template say.Text // a template for the voters
+	voters   []core.NodeID
+	have     []core.NodeID
 }
 
-func (c *Checker) findReplicas(set say.Text, voters []core.NodeID, id core.LogID) replicaSet {
+func (c *Checker) findReplicas(template say.Text, voters []core.NodeID, id core.LogID) replicaSet {
 	have := filterNodes(voters, func(v core.NodeID) bool { return c.node(v).disk.hasEntry(id) })
-	return replicaSet{set: set, voters: voters, have: have}
+	return replicaSet{template: template, voters: voters, have: have}
 }
 
 // filterNodes returns the nodes that match the predicate.
@@ -99,7 +99,7 @@ func filterNodes(ids []core.NodeID, keep func(core.NodeID) bool) []core.NodeID {
 
 // String returns a phrase such as "only S1 of the voters S1, S2 and S3 has it".
 func (h replicaSet) String() say.Text {
-	voters := say.Fill(h.set, english.ListValues(h.voters))
+	voters := say.Fill(h.template, english.ListValues(h.voters))
 	switch len(h.have) {
 	case 0:
 		if len(h.voters) == 0 {

@@ -9,7 +9,7 @@ import (
 // Mistakes returns how often the drivers' deliberate bugs have taken effect
 // (core.Options.Breaks), plus how often a rule that is switched off would have changed a
 // decision (core.Options.Without).
-func (c *Checker) Mistakes() int { return c.breakCount }
+func (c *Checker) Mistakes() int { return c.mistakeCount }
 
 // SplitVotes returns the number of split votes since the last leader was elected: terms in
 // which several nodes campaigned, at the same time or not, and none could win.

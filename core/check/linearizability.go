@@ -139,18 +139,18 @@ func (a *keyOperation) String() string {
 // possibleAnswers returns the answers that an operation could have had instead; nil if there are
 // too many to list, or if the search takes too long.
 func possibleAnswers(operations []keyOperation, a *keyOperation, stepsMax int) []any {
-	var words []any
+	var answers []any
 	r := newRegister(operations, a.returned, stepsMax)
 	r.wildcard = a
 	for {
 		ok, decided := r.isLinearizable(operations, a.returned)
 		switch {
-		case !decided || ok && len(words) == alternativesMax:
+		case !decided || ok && len(answers) == alternativesMax:
 			return nil
 		case !ok:
-			return words
+			return answers
 		}
 		r.excluded = append(r.excluded, r.wildcardAnswer)
-		words = append(words, answerValue(r.wildcardAnswer))
+		answers = append(answers, answerValue(r.wildcardAnswer))
 	}
 }

@@ -31,13 +31,13 @@ import (
 // (registerValue.unseen). Otherwise, porcupine would try ten overlapping requests in each of their
 // 3,628,800 orders, although the order makes no difference.
 type register struct {
-	observed  []string // values that appear in an answer or that a cas expects, sorted
-	absent    bool     // true if some answer is "not found"
-	deleted   bool     // true if a delete succeeded, which proves that the key existed
-	appended  bool     // true if there are appends, whose results may depend on an earlier delete
-	tooLong   bool     // true if an append failed because the value was too long, so the lengths of values matter
-	lengthMax int      // length of the longest value that all writes together could make
-	exact     bool     // track values exactly, even those that appear in no answer
+	observed    []string // values that appear in an answer or that a cas expects, sorted
+	sawNotFound bool     // true if some answer is "not found"
+	sawDelete   bool     // true if a delete succeeded, which proves that the key existed
+	hasAppends  bool     // true if there are appends, whose results may depend on an earlier delete
+	sawTooLong  bool     // true if an append failed because the value was too long, so the lengths of values matter
+	lengthMax   int      // length of the longest value that all writes together could make
+	exact       bool     // track values exactly, even those that appear in no answer
 
 	initial registerValue // the value before the first operation
 	// order is the order of the operations if isLinearizable has found one. nil stands for endMarker.
@@ -58,9 +58,9 @@ type registerValue struct {
 	found   bool
 	unread  bool // true if an operation in doubt wrote the value, and nothing has read it since
 	pastEnd bool // true once endMarker has been applied
-	// unseen is true if the value appears in no answer, not even as a prefix. text is then empty.
-	unseen   bool
-	lastCall int64 // call time of the last operation that only replaced one unseen value by another; see tryStep
+	// unobserved is true if the value appears in no answer, not even as a prefix. text is then empty.
+	unobserved bool
+	lastCall   int64 // call time of the last operation that only replaced one unseen value by another; see tryStep
 }
 
 func (v registerValue) hash() uint64 {
@@ -82,7 +82,7 @@ func newRegisterFrom(initial registerValue, keyOps []keyOperation, until int64, 
 	r := &register{initial: initial, lengthMax: len(initial.text), stepsLeft: stepsMax}
 	for i := range keyOps {
 		a := &keyOps[i]
-		r.appended = r.appended || a.command.Verb == fsm.Append
+		r.hasAppends = r.hasAppends || a.command.Verb == fsm.Append
 		r.lengthMax += len(a.command.Value)
 		if a.command.Verb == fsm.CAS { // the outcome of a cas reveals whether the key had the expected value
 			r.observed = append(r.observed, a.command.Old)
@@ -94,14 +94,14 @@ func newRegisterFrom(initial registerValue, keyOps []keyOperation, until int64, 
 		case fsm.StatusValue, fsm.StatusDiffers:
 			r.observed = append(r.observed, a.response.Value)
 		case fsm.StatusNotFound:
-			r.absent = true
+			r.sawNotFound = true
 		case fsm.StatusError:
-			r.tooLong = r.tooLong || a.command.Verb == fsm.Append
+			r.sawTooLong = r.sawTooLong || a.command.Verb == fsm.Append
 		case fsm.StatusOK:
-			r.deleted = r.deleted || a.command.Verb == fsm.Delete
+			r.sawDelete = r.sawDelete || a.command.Verb == fsm.Delete
 		}
 	}
-	r.tooLong = r.tooLong && r.lengthMax > fsm.ValueBytesMax // if no value can be that long, the error came from the session check
+	r.sawTooLong = r.sawTooLong && r.lengthMax > fsm.ValueBytesMax // if no value can be that long, the error came from the session check
 	slices.Sort(r.observed)
 	return r
 }
@@ -193,7 +193,7 @@ func (r *register) tryStep(v registerValue, input, output any) (bool, registerVa
 	ok, next := r.apply(v, input, output)
 	next = r.normalise(next)
 	next.lastCall = 0
-	if a, isOperation := input.(*keyOperation); isOperation && v.unseen && next.unseen && !v.pastEnd {
+	if a, isOperation := input.(*keyOperation); isOperation && v.unobserved && next.unobserved && !v.pastEnd {
 		ok = ok && a.call > v.lastCall
 		next.lastCall = a.call
 	}
@@ -202,11 +202,11 @@ func (r *register) tryStep(v registerValue, input, output any) (bool, registerVa
 
 // normalise drops the value's text if no answer depends on it, so that equivalent states compare as equal.
 func (r *register) normalise(v registerValue) registerValue {
-	keepsEveryText := r.exact || r.wildcard != nil || r.tooLong || r.lengthMax > fsm.ValueBytesMax
+	keepsEveryText := r.exact || r.wildcard != nil || r.sawTooLong || r.lengthMax > fsm.ValueBytesMax
 	if !v.found || keepsEveryText || r.isObserved(v.text) {
 		return v
 	}
-	return registerValue{found: true, unread: v.unread, pastEnd: v.pastEnd, unseen: true}
+	return registerValue{found: true, unread: v.unread, pastEnd: v.pastEnd, unobserved: true}
 }
 
 // isObserved reports whether the text is a prefix of a value that appears in an answer or that a cas expects.
@@ -239,7 +239,7 @@ func (r *register) apply(v registerValue, input, output any) (bool, registerValu
 	case recorded.Status == fsm.StatusError: // the error may come from the command or from the session check
 		v.unread = false
 		return answer.Status == fsm.StatusError || a.session != sessionKey{}, v
-	case v.unseen && (a.command.Verb == fsm.Get || a.command.Verb == fsm.CAS):
+	case v.unobserved && (a.command.Verb == fsm.Get || a.command.Verb == fsm.CAS):
 		return false, v // the answer would contain the value, but an unseen value appears in no answer
 	case v.unread && a.command.Verb == fsm.Set:
 		return false, v
@@ -253,8 +253,8 @@ func (r *register) applyInDoubt(v registerValue, c fsm.Command) (bool, registerV
 		return true, v
 	}
 	overwritesUnread := v.unread && (c.Verb == fsm.Set || c.Verb == fsm.Delete)
-	swapsUnseen := v.unseen && c.Verb == fsm.CAS
-	if overwritesUnread || swapsUnseen {
+	swapsUnobserved := v.unobserved && c.Verb == fsm.CAS
+	if overwritesUnread || swapsUnobserved {
 		return false, v
 	}
 	_, next := v.execute(c)
@@ -269,11 +269,11 @@ func (r *register) applyInDoubt(v registerValue, c fsm.Command) (bool, registerV
 // register from the value before to the value after.
 func (r *register) isUseful(before, after registerValue) bool {
 	switch {
-	case r.wildcard != nil || r.tooLong:
+	case r.wildcard != nil || r.sawTooLong:
 		return true
 	case !after.found:
-		return r.absent || r.appended
-	case !before.found && r.deleted:
+		return r.sawNotFound || r.hasAppends
+	case !before.found && r.sawDelete:
 		return true
 	}
 	return r.isObserved(after.text)
@@ -286,7 +286,7 @@ func (v registerValue) execute(c fsm.Command) (core.Response, registerValue) {
 	case fsm.Set:
 		return core.Response{Status: fsm.StatusOK}, registerValue{text: c.Value, found: true, unread: v.unread}
 	case fsm.Append:
-		if v.unseen {
+		if v.unobserved {
 			return core.Response{Status: fsm.StatusOK}, v
 		}
 		if len(v.text)+len(c.Value) > fsm.ValueBytesMax {

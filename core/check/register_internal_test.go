@@ -77,8 +77,8 @@ func TestAnAppendMayFillAValueExactly(t *testing.T) {
 func TestUnseenValuesAreWrittenOnlyInTheOrderOfTheirCalls(t *testing.T) {
 	set := &keyOperation{operation: &operation{call: 5}, command: fsm.Command{Verb: fsm.Set, Value: "a"}}
 	for lastCall, want := range map[int64]bool{4: true, 6: false} {
-		ok, next := new(register).tryStep(registerValue{found: true, unseen: true, lastCall: lastCall}, set, core.Response{Status: fsm.StatusOK})
+		ok, next := new(register).tryStep(registerValue{found: true, unobserved: true, lastCall: lastCall}, set, core.Response{Status: fsm.StatusOK})
 		require.Equal(t, want, ok)
-		require.Equal(t, registerValue{found: true, unseen: true, lastCall: 5}, next)
+		require.Equal(t, registerValue{found: true, unobserved: true, lastCall: 5}, next)
 	}
 }

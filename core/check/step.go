@@ -32,31 +32,31 @@ type knowledge struct {
 	config configuration
 	votes  nodeset.Set // the other nodes that granted a vote or a pre-vote in the current campaign
 	peers  [core.NodesMax + 1]peer
-	// termFell is true once the node's term has gone back. That violates Monotonic Term, and the rules assume that it holds.
-	termFell bool
+	// termWentBack is true once the node's term has gone back. That violates Monotonic Term, and the rules assume that it holds.
+	termWentBack bool
 
-	clock       core.Time
-	ticks       int // number of ticks since the start
-	leaseEnd    int // the tick until which the node is loyal to its leader
-	quorumSince int // the tick from which a leader counts the silence of its followers
+	clock             core.Time
+	ticks             int // number of ticks since the start
+	leaseEnd          int // the tick until which the node is loyal to its leader
+	silenceCountsFrom int // the tick from which a leader counts the silence of its followers
 
 	lastRequest core.HandleID
 	reads       map[core.HandleID]waitingRead
-	heldReads   int            // how many reads raft held after the last step; core.Cluster.Digest covers them
+	readsInRaft int            // how many reads raft held after the last step; core.Cluster.Digest covers them
 	heartbeats  map[string]int // for each context, the first event of this leadership in which a heartbeat carried it
 	highestLed  core.Term      // the highest term that the node has led; a restart keeps it
 	ledBefore   bool           // true if the node may have led its term before it lost its disk or its last writes
 
-	handedVote  core.Vote  // the last term and vote that a Ready handed out to write
-	handedApply core.Index // the last index that a Ready handed out to apply, or that a snapshot covers
-	judged      unsentCounts
+	handedVote    core.Vote  // the last term and vote that a Ready handed out to write
+	handedApply   core.Index // the last index that a Ready handed out to apply, or that a snapshot covers
+	checkedUnsent unsentCounts
 }
 
 // peer is what a leader has heard from another node in its term.
 type peer struct {
-	acknowledged core.Index
-	confirmed    int // the event that sent the latest heartbeat that the peer has confirmed
-	heard        int // the tick of the peer's latest response
+	acknowledged   core.Index
+	confirmedEvent int // the event that sent the latest heartbeat that the peer has confirmed
+	heardTick      int // the tick of the peer's latest response
 }
 
 // unsentCounts are the lengths of the lists of hooks.Unsent.
@@ -78,7 +78,7 @@ func (m stepModel) clone() stepModel {
 
 // checksSteps reports whether steps are checked. The checks end when a driver's bug or a missing rule first takes effect:
 // that step is wrong on purpose, and the rules for all later ones assume that it was not.
-func (c *Checker) checksSteps() bool { return c.breakCount == 0 && c.cluster.Config().CheckSteps }
+func (c *Checker) checksSteps() bool { return c.mistakeCount == 0 && c.cluster.Config().CheckSteps }
 
 // checkSteps checks the step of each node that an event concerned. The models of the disks are up to date already.
 func (c *Checker) checkSteps(e core.Event, effects core.Effects) {
@@ -113,14 +113,14 @@ func (c *Checker) checkSteps(e core.Event, effects core.Effects) {
 	}
 	for i, actual := range c.cluster.Nodes() {
 		k, id := &c.steps.nodes[i], actual.ID()
-		if !actual.Up() || k.termFell {
+		if !actual.Up() || k.termWentBack {
 			continue
 		}
 		receives := delivered != nil && delivered.To() == id
 		asked := actual.Asked() != nil && actual.Asked().ID != k.lastRequest
 		transfer, _ := e.(core.TransferLeader)
 		hasInput := receives || asked || transfer.Node == id
-		hasChanged := acted.Has(id) || actual.Clock() != k.clock || countUnsent(actual) != k.judged
+		hasChanged := acted.Has(id) || actual.Clock() != k.clock || countUnsent(actual) != k.checkedUnsent
 		if !hasInput && !hasChanged {
 			continue
 		}
@@ -172,8 +172,8 @@ type step struct {
 	earlierConfig configuration
 	laterConfigs  []configuration
 
-	led      core.Term  // the term that the node led at some moment of the step; 0: none
-	verified core.Index // the index up to which the input shows that the log matches the leader's
+	ledTerm     core.Term  // the term that the node led at some moment of the step; 0: none
+	matchedUpTo core.Index // the index up to which the input shows that the log matches the leader's
 
 	readsIn  int // the reads, and answers to reads, that the node must keep or pass on
 	readsOut int // the reads that it answered, forwarded or handed out in a Ready
@@ -182,11 +182,11 @@ type step struct {
 // check checks the step, and updates the node's knowledge.
 func (s *step) check(e core.Event, effects core.Effects) {
 	s.state = s.actual.State()
-	s.termFell = s.state.Term < s.before.Term
+	s.termWentBack = s.state.Term < s.before.Term
 	if s.state.Role == core.Leader {
-		s.led = s.state.Term
+		s.ledTerm = s.state.Term
 	} else if s.before.Role == core.Leader {
-		s.led = s.before.Term
+		s.ledTerm = s.before.Term
 	}
 	s.countTicks(e)
 	s.recordRead()
@@ -243,17 +243,17 @@ func (s *step) stale() bool {
 	return term != 0 && term < s.before.Term
 }
 
-// heeds reports whether the node received a message of this type that is not stale.
-func (s *step) heeds(kind raftpb.MessageType) bool { return s.received(kind) && !s.stale() }
+// receivedFresh reports whether the node received a message of this type that is not stale.
+func (s *step) receivedFresh(kind raftpb.MessageType) bool { return s.received(kind) && !s.stale() }
 
-// heedsLeader reports whether the node received a message that only a leader sends, and that is not stale.
-func (s *step) heedsLeader() bool {
-	return s.heeds(raftpb.MsgApp) || s.heeds(raftpb.MsgHeartbeat) || s.heeds(raftpb.MsgSnap)
+// heardFromLeader reports whether the node received a message that only a leader sends, and that is not stale.
+func (s *step) heardFromLeader() bool {
+	return s.receivedFresh(raftpb.MsgApp) || s.receivedFresh(raftpb.MsgHeartbeat) || s.receivedFresh(raftpb.MsgSnap)
 }
 
-// answers reports whether m goes to the sender of the input, which is of the given type and not stale.
-func (s *step) answers(m *raftpb.Message, kind raftpb.MessageType) bool {
-	return s.heeds(kind) && m.GetTo() == s.input.GetFrom()
+// respondsTo reports whether m goes to the sender of the input, which is of the given type and not stale.
+func (s *step) respondsTo(m *raftpb.Message, kind raftpb.MessageType) bool {
+	return s.receivedFresh(kind) && m.GetTo() == s.input.GetFrom()
 }
 
 // receive checks the node's reaction to the term of the input, and records what the input tells it. refused is true if
@@ -271,7 +271,7 @@ func (s *step) receive(refused bool) {
 	}
 	current, granted := term == s.before.Term, !m.GetReject()
 	switch kind := m.GetType(); {
-	case s.heedsLeader():
+	case s.heardFromLeader():
 		s.leaseEnd = s.ticks + s.actual.Options().ElectionTick
 	case kind == raftpb.MsgVoteResp && granted && current && s.before.Role == core.Candidate,
 		kind == raftpb.MsgPreVoteResp && granted && s.before.Role == core.PreCandidate:
@@ -279,32 +279,32 @@ func (s *step) receive(refused bool) {
 	case kind == raftpb.MsgReadIndexResp && !refused && s.state.Role == core.Follower:
 		s.readsIn++
 	case kind == raftpb.MsgTransferLeader:
-		s.quorumSince = s.ticks
+		s.silenceCountsFrom = s.ticks
 	case kind == raftpb.MsgAppResp && current:
 		p := &s.peers[from]
-		p.heard = s.ticks
+		p.heardTick = s.ticks
 		if granted {
 			p.acknowledged = max(p.acknowledged, core.Index(m.GetIndex()))
 		}
 	case kind == raftpb.MsgHeartbeatResp && current:
 		p := &s.peers[from]
-		p.heard, p.confirmed = s.ticks, max(p.confirmed, s.heartbeats[string(m.GetContext())])
+		p.heardTick, p.confirmedEvent = s.ticks, max(p.confirmedEvent, s.heartbeats[string(m.GetContext())])
 	}
 }
 
 // checkUnsent checks the messages and the answers to reads that the step created.
 func (s *step) checkUnsent() {
 	atOnce, afterWrite, reads := hooks.Unsent(s.actual)
-	for _, m := range atOnce[min(s.judged.atOnce, len(atOnce)):] {
+	for _, m := range atOnce[min(s.checkedUnsent.atOnce, len(atOnce)):] {
 		s.checkMessage(m)
 	}
-	for _, m := range afterWrite[min(s.judged.afterWrite, len(afterWrite)):] {
+	for _, m := range afterWrite[min(s.checkedUnsent.afterWrite, len(afterWrite)):] {
 		s.checkMessage(m)
 	}
-	for _, r := range reads[min(s.judged.reads, len(reads)):] {
+	for _, r := range reads[min(s.checkedUnsent.reads, len(reads)):] {
 		s.checkRead([]*raftpb.Entry{{Data: r.RequestCtx}}, core.Index(r.Index))
 	}
-	s.judged = countUnsent(s.actual)
+	s.checkedUnsent = countUnsent(s.actual)
 }
 
 // checkMessage checks what a new message claims. A refusal claims nothing. What a node tells itself is judged when it wins or

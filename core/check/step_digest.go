@@ -20,7 +20,7 @@ func bit(set bool) uint64 {
 // stepDigest implements hooks.StepDigest.
 func (c *Checker) stepDigest() uint64 {
 	var d digest
-	if c.breakCount == 0 {
+	if c.mistakeCount == 0 {
 		for i := range c.steps.nodes {
 			d = c.steps.nodes[i].addTo(d)
 		}
@@ -38,7 +38,7 @@ func (k *knowledge) addTo(d digest) digest {
 	}
 	d = d.add(uint64(k.config.voters.Incoming), uint64(k.config.voters.Outgoing))
 	d = d.add(uint64(k.config.learners), uint64(k.config.learnersNext))
-	d = d.add(bit(k.config.autoLeave), bit(k.termFell)).add(uint64(k.votes), uint64(k.highestLed))
+	d = d.add(bit(k.config.autoLeave), bit(k.termWentBack)).add(uint64(k.votes), uint64(k.highestLed))
 	d = d.add(uint64(k.handedVote.Term), uint64(k.handedVote.Node))
 	leaseLeft := 0
 	if k.state.Leader != 0 {
@@ -63,9 +63,9 @@ func (k *knowledge) addTo(d digest) digest {
 		}
 		heartbeats += h
 	}
-	d = d.add(uint64(heartbeats), 0).add(uint64(k.ticks-k.quorumSince), bit(k.ledBefore))
+	d = d.add(uint64(heartbeats), 0).add(uint64(k.ticks-k.silenceCountsFrom), bit(k.ledBefore))
 	for _, p := range k.peers {
-		d = d.add(uint64(p.acknowledged), uint64(k.ticks-p.heard)).add(k.readsUpTo(p.confirmed), 0)
+		d = d.add(uint64(p.acknowledged), uint64(k.ticks-p.heardTick)).add(k.readsUpTo(p.confirmedEvent), 0)
 	}
 	return d
 }

@@ -10,8 +10,8 @@ import (
 
 // This file checks terms, campaigns, votes and the end of a leadership.
 
-// handOverContext marks a request for a vote that the old leader has asked for.
-const handOverContext = "CampaignTransfer"
+// transferContext marks a request for a vote that the old leader has asked for.
+const transferContext = "CampaignTransfer"
 
 // countTicks advances the node's own time. Other events than Tick move a clock by an unknown number of ticks, so the rules
 // about time give the node the benefit of the doubt then. A leader also gets a new timeout for each hand-over.
@@ -22,10 +22,10 @@ func (s *step) countTicks(e core.Event) {
 	case core.Tick:
 		s.ticks += int(passed / s.actual.TickLength())
 	case core.TransferLeader:
-		s.quorumSince = s.ticks
+		s.silenceCountsFrom = s.ticks
 	default:
 		if passed != 0 {
-			s.leaseEnd, s.quorumSince = 0, s.ticks
+			s.leaseEnd, s.silenceCountsFrom = 0, s.ticks
 		}
 	}
 }
@@ -45,8 +45,8 @@ func (s *step) mayIgnoreCandidate() bool {
 		return false
 	}
 	hasLease := s.before.Leader != 0 && s.actual.Options().CheckQuorum
-	isHandOver := string(s.input.GetContext()) == handOverContext
-	return hasLease && !isHandOver && core.Term(s.input.GetTerm()) > s.before.Term
+	isTransfer := string(s.input.GetContext()) == transferContext
+	return hasLease && !isTransfer && core.Term(s.input.GetTerm()) > s.before.Term
 }
 
 // checkLease checks that a node that helps a candidate is not bound to its leader.
@@ -70,7 +70,7 @@ func (s *step) checkHeardTerm() {
 	behind := max(s.before.Term, s.state.Term) < s.heardTerm() && !s.mayIgnoreCandidate()
 	campaigns := s.state.Role == core.Candidate || s.state.Role == core.PreCandidate
 	switch {
-	case behind || campaigns && s.heedsLeader():
+	case behind || campaigns && s.heardFromLeader():
 		s.report(higherTerm, "{node} is a {role} in term {term} after a {message} of term {later} from {sender}.", s.state.Role, s.state.Term, m.GetType(), m.GetTerm(), core.NodeID(m.GetFrom()))
 	case s.received(raftpb.MsgPreVote) && s.state.Vote != s.before.Vote && s.state.Term == s.before.Term:
 		s.report(newTerm, "{node} votes for {candidate} in term {term}, though it was only asked for a pre-vote.", s.state.Vote, s.state.Term)
@@ -123,7 +123,7 @@ func (s *step) checkCandidacy(before, after core.State) {
 	if after.Vote != s.id {
 		s.report(oneVote, "{node} campaigns in term {term} without recording its vote for itself.", after.Term)
 	}
-	if !s.actual.Options().PreVote || s.heeds(raftpb.MsgTimeoutNow) {
+	if !s.actual.Options().PreVote || s.receivedFresh(raftpb.MsgTimeoutNow) {
 		return
 	}
 	granted := s.votes
@@ -148,7 +148,7 @@ func (s *step) checkWin(before core.State, term core.Term) {
 	}
 	clear(s.peers[:])
 	clear(s.heartbeats)
-	s.quorumSince, s.ledBefore, s.highestLed = s.ticks, term <= s.highestLed, max(term, s.highestLed)
+	s.silenceCountsFrom, s.ledBefore, s.highestLed = s.ticks, term <= s.highestLed, max(term, s.highestLed)
 }
 
 // checkVoteRequest checks a request for a vote or a pre-vote. An event with many ticks can hold several campaigns.
@@ -162,7 +162,7 @@ func (s *step) checkVoteRequest(m *raftpb.Message) {
 		s.report(honestVoteRequest, "{node} sends {receiver} a {message} for term {term} as a {role} in term {current}.", to, m.GetType(), term, s.state.Role, s.state.Term)
 	case claimed != s.log.lastID():
 		s.report(honestVoteRequest, "{node} tells {receiver} in a {message} that its log ends with entry {claimed}, but it ends with entry {last}.", to, m.GetType(), claimed, s.log.lastID())
-	case string(m.GetContext()) == handOverContext && !s.heeds(raftpb.MsgTimeoutNow):
+	case string(m.GetContext()) == transferContext && !s.receivedFresh(raftpb.MsgTimeoutNow):
 		s.report(honestVoteRequest, "{node} tells {receiver} that its campaign for term {term} is a hand-over, but no leader has asked for one.", to, term)
 	}
 }
@@ -175,7 +175,7 @@ func (s *step) checkVote(m *raftpb.Message, request raftpb.MessageType, what say
 	case s.received(request) && s.stale():
 		// Translators: in this and the next texts, {vote} is "vote" or "pre-vote".
 		s.report(staleTerm, "{node} grants {candidate} a {vote} for term {term}, though it is in term {current}.", to, what, s.input.GetTerm(), s.before.Term)
-	case !s.answers(m, request) || m.GetTerm() != s.input.GetTerm():
+	case !s.respondsTo(m, request) || m.GetTerm() != s.input.GetTerm():
 		s.report(oneVote, "{node} grants {candidate} a {vote} for term {term}, which it was not asked for.", to, what, term)
 	case term == s.before.Term && s.before.Vote != 0 && s.before.Vote != to:
 		s.report(oneVote, "{node} grants {candidate} a {vote} for term {term}, in which it voted for {other}.", to, what, term, s.before.Vote)
@@ -196,15 +196,15 @@ func (s *step) checkStepDown() {
 	}
 	options := s.actual.Options()
 	if options.StepDownOnRemoval && len(s.laterConfigs) > 0 && !s.config.hasVoter(s.id) {
-		s.report(stepDown, "{node} goes on leading term {term}, though it is not among {voters}.", s.led, s.config.allVotersText())
+		s.report(stepDown, "{node} goes on leading term {term}, though it is not among {voters}.", s.ledTerm, s.config.allVotersText())
 	}
 	since := s.ticks - 2*options.ElectionTick
-	if !options.CheckQuorum || s.quorumSince >= since {
+	if !options.CheckQuorum || s.silenceCountsFrom >= since {
 		return
 	}
-	if heard := s.supporters(true, func(p peer) bool { return p.heard >= since }); !s.config.voters.IsQuorum(heard) {
+	if heard := s.supporters(true, func(p peer) bool { return p.heardTick >= since }); !s.config.voters.IsQuorum(heard) {
 		s.report(stepDown, "{node} goes on leading term {term}, though for {ticks} ticks it has been in touch only with {peers}, which is not a majority of {voters}.",
-			s.led, s.ticks-since, english.ListValues(heard.IDs()), s.config.String())
-		s.quorumSince = s.ticks
+			s.ledTerm, s.ticks-since, english.ListValues(heard.IDs()), s.config.String())
+		s.silenceCountsFrom = s.ticks
 	}
 }

@@ -51,33 +51,33 @@ func (d *diskModel) overwrite(entries []*raftpb.Entry) {
 	}
 }
 
-// heldLog is the log that raft holds.
-type heldLog struct {
+// actualLog is the log that raft holds.
+type actualLog struct {
 	base    diskModel // the disk, or an unsaved snapshot; must not be modified
 	unsaved []*raftpb.Entry
 }
 
-func (s *step) heldLog() heldLog {
-	held := heldLog{base: s.stored.disk, unsaved: s.actual.Unsaved()}
+func (s *step) actualLog() actualLog {
+	actual := actualLog{base: s.stored.disk, unsaved: s.actual.Unsaved()}
 	if snapshot := hooks.UnsavedSnapshot(s.actual); snapshot != nil {
-		held.base = diskModel{}
-		held.base.installSnapshot(lastCovered(snapshot))
+		actual.base = diskModel{}
+		actual.base.installSnapshot(lastCovered(snapshot))
 	}
-	return held
+	return actual
 }
 
 // firstUnsaved returns the index after the part of the log that raft reads from base.
-func (h *heldLog) firstUnsaved() core.Index {
+func (h *actualLog) firstUnsaved() core.Index {
 	if len(h.unsaved) == 0 {
 		return h.base.last + 1
 	}
 	return entryID(h.unsaved[0]).Index
 }
 
-func (h *heldLog) last() core.Index { return h.firstUnsaved() + core.Index(len(h.unsaved)) - 1 }
+func (h *actualLog) last() core.Index { return h.firstUnsaved() + core.Index(len(h.unsaved)) - 1 }
 
 // idAt is like diskModel.idAt.
-func (h *heldLog) idAt(index core.Index) core.LogID {
+func (h *actualLog) idAt(index core.Index) core.LogID {
 	switch first := h.firstUnsaved(); {
 	case index < first:
 		return h.base.idAt(index)
@@ -89,7 +89,7 @@ func (h *heldLog) idAt(index core.Index) core.LogID {
 
 // difference returns an index at which the log differs from another; 0 if there is none. It compares the ends of the logs,
 // the last saved entry, and both ends of each term from the index from on.
-func (h *heldLog) difference(log *diskModel, from core.Index) core.Index {
+func (h *actualLog) difference(log *diskModel, from core.Index) core.Index {
 	if h.last() != log.last {
 		return min(h.last(), log.last) + 1
 	}
@@ -109,37 +109,37 @@ func (h *heldLog) difference(log *diskModel, from core.Index) core.Index {
 
 // checkLog checks what the step did to the log. A node may always ignore a message, as if it had been lost.
 func (s *step) checkLog() {
-	held := s.heldLog()
-	changed := held.difference(&s.log, s.before.Commit) != 0
+	actual := s.actualLog()
+	changed := actual.difference(&s.log, s.before.Commit) != 0
 	// Translators: {when} in "{node} has {held} {when}, where it should have {expected}."
 	rule, cause := durableWrite, say.Text("by what it keeps in memory and what its disk has written")
 	switch {
 	case s.stale():
 		// Translators: {when} in "{node} has {held} {when}, where it should have {expected}."
 		rule, cause = staleTerm, say.Text("after a message from an earlier term")
-	case s.heeds(raftpb.MsgApp) && s.state.Role != core.Leader:
+	case s.receivedFresh(raftpb.MsgApp) && s.state.Role != core.Leader:
 		// Translators: {when} in "{node} has {held} {when}, where it should have {expected}."
 		rule, cause = s.followAppend(changed), say.Text("after an append")
-	case s.heeds(raftpb.MsgSnap) && s.state.Role != core.Leader:
+	case s.receivedFresh(raftpb.MsgSnap) && s.state.Role != core.Leader:
 		// Translators: {when} in "{node} has {held} {when}, where it should have {expected}."
 		rule, cause = neededSnapshot, say.Text("after a snapshot")
-		s.followSnapshot(changed || held.base.snapshotIndex > s.log.snapshotIndex)
-	case s.led != 0 && held.last() > s.log.last:
+		s.followSnapshot(changed || actual.base.snapshotIndex > s.log.snapshotIndex)
+	case s.ledTerm != 0 && actual.last() > s.log.last:
 		// Translators: {when} in "{node} has {held} {when}, where it should have {expected}."
 		rule, cause = ownTermAppend, say.Text("as the leader")
-		s.followLeaderAppend(&held)
+		s.followLeaderAppend(&actual)
 	}
 	if !changed {
 		return
 	}
-	if index := held.difference(&s.log, s.before.Commit); index != 0 {
+	if index := actual.difference(&s.log, s.before.Commit); index != 0 {
 		if rule == consistencyCheck {
 			s.report(rule, "{node} takes entries that follow entry {entry}, though it has {held}.", previousID(s.input), describeSlot(s.log.idAt(previousID(s.input).Index)))
 		} else {
-			s.report(rule, "{node} has {held} {when}, where it should have {expected}.", describeSlot(held.idAt(index)), cause, describeSlot(s.log.idAt(index)))
+			s.report(rule, "{node} has {held} {when}, where it should have {expected}.", describeSlot(actual.idAt(index)), cause, describeSlot(s.log.idAt(index)))
 		}
-		s.log = held.base.clone()
-		s.log.overwrite(held.unsaved)
+		s.log = actual.base.clone()
+		s.log.overwrite(actual.unsaved)
 	}
 }
 
@@ -168,7 +168,7 @@ func (s *step) followAppend(changed bool) Property {
 		s.log.overwrite(entries)
 		last = s.log.lastID()
 	}
-	s.verified = last.Index
+	s.matchedUpTo = last.Index
 	return conflictOnlyCut
 }
 
@@ -187,14 +187,14 @@ func (s *step) followSnapshot(taken bool) {
 		s.handedApply = id.Index
 	}
 	if s.log.matches(id) {
-		s.verified = id.Index
+		s.matchedUpTo = id.Index
 	}
 }
 
 // followLeaderAppend adds a leader's new entries to the model, with the term that they should have.
-func (s *step) followLeaderAppend(held *heldLog) {
-	for index := max(s.log.last+1, held.firstUnsaved()); index <= held.last(); index++ {
-		s.log.appendEntry(index, s.led)
-		s.checkNewChange(held.unsaved[index-held.firstUnsaved()])
+func (s *step) followLeaderAppend(actual *actualLog) {
+	for index := max(s.log.last+1, actual.firstUnsaved()); index <= actual.last(); index++ {
+		s.log.appendEntry(index, s.ledTerm)
+		s.checkNewChange(actual.unsaved[index-actual.firstUnsaved()])
 	}
 }

@@ -119,12 +119,12 @@ func changeIn(e *raftpb.Entry) (core.ConfChange, bool) {
 // unappliedChange returns the index of the first membership change up to last that the node has not applied; 0 if there is
 // none.
 func (s *step) unappliedChange(last core.Index) core.Index {
-	first, held := max(s.actual.Applied(), s.log.snapshotIndex)+1, s.heldLog()
+	first, actual := max(s.actual.Applied(), s.log.snapshotIndex)+1, s.actualLog()
 	var saved []*raftpb.Entry
-	if end := min(held.firstUnsaved(), held.base.last+1); first < end {
+	if end := min(actual.firstUnsaved(), actual.base.last+1); first < end {
 		saved, _ = s.actual.Disk().SharedEntries(uint64(first), uint64(end), math.MaxUint64) // checkLog reports missing entries
 	}
-	for _, entries := range [...][]*raftpb.Entry{saved, held.unsaved} {
+	for _, entries := range [...][]*raftpb.Entry{saved, actual.unsaved} {
 		for _, e := range entries {
 			if index := entryID(e).Index; index >= first && index <= last && e.GetType() != raftpb.EntryNormal {
 				return index
@@ -161,5 +161,5 @@ func (s *step) checkAppliedChange(e *raftpb.Entry, result core.Membership) {
 				strconv.Quote(change.String()), e.GetIndex(), got, want)
 		}
 	}
-	s.config, s.laterConfigs, s.quorumSince = actual, append(s.laterConfigs, actual), s.ticks
+	s.config, s.laterConfigs, s.silenceCountsFrom = actual, append(s.laterConfigs, actual), s.ticks
 }

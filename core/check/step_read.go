@@ -58,9 +58,9 @@ func (s *step) recordRead() {
 func (s *step) checkReadsAreKept() {
 	due, kept, held := s.readsIn, s.readsOut, hooks.WaitingReads(s.actual)
 	if s.before.Role == core.Leader && s.state.Role == core.Leader && s.state.Term == s.before.Term {
-		due, kept = due+s.heldReads, kept+held
+		due, kept = due+s.readsInRaft, kept+held
 	}
-	s.heldReads = held
+	s.readsInRaft = held
 	if kept < due {
 		s.report(keptRead, "{node} drops a read as a {role} in term {term}: it answers, forwards or keeps only {kept} of {total}.", s.state.Role, s.state.Term, kept, due)
 	}
@@ -68,7 +68,7 @@ func (s *step) checkReadsAreKept() {
 
 // checkConfirmation checks a follower's response to a heartbeat.
 func (s *step) checkConfirmation(m *raftpb.Message) {
-	if !s.answers(m, raftpb.MsgHeartbeat) || !bytes.Equal(m.GetContext(), s.input.GetContext()) {
+	if !s.respondsTo(m, raftpb.MsgHeartbeat) || !bytes.Equal(m.GetContext(), s.input.GetContext()) {
 		s.report(staleTerm, "{node} confirms a heartbeat to {leader} that it has not received in term {term}.", core.NodeID(m.GetTo()), s.state.Term)
 	}
 }
@@ -77,14 +77,14 @@ func (s *step) checkConfirmation(m *raftpb.Message) {
 func (s *step) checkRead(entries []*raftpb.Entry, index core.Index) {
 	s.readsOut++
 	id := readID(entries)
-	if s.heeds(raftpb.MsgReadIndexResp) && id == readID(s.input.GetEntries()) {
+	if s.receivedFresh(raftpb.MsgReadIndexResp) && id == readID(s.input.GetEntries()) {
 		if told := core.Index(s.input.GetIndex()); index < told {
 			s.report(readIndex, "{node} serves read {read} at index {index}, though the leader has named index {named}.", id, index, told)
 		}
 		return
 	}
 	read, known := s.reads[id]
-	if !known || s.led == 0 {
+	if !known || s.ledTerm == 0 {
 		s.report(readIndex, "{node} answers read {read} as a {role} in term {term}, though it is not a leader with that read pending.", id, s.state.Role, s.state.Term)
 		return
 	}
@@ -94,17 +94,17 @@ func (s *step) checkRead(entries []*raftpb.Entry, index core.Index) {
 	} else {
 		s.reads[id] = read
 	}
-	confirmed := s.supporters(true, func(p peer) bool { return p.confirmed >= read.event })
+	confirmed := s.supporters(true, func(p peer) bool { return p.confirmedEvent >= read.event })
 	switch {
 	case index < read.commit || index > s.state.Commit:
 		s.report(readIndex, "{node} answers read {read} with index {index}; its commit index was {before} when the read arrived, and is {after}.", id, index, read.commit, s.state.Commit)
 	case s.inAnyConfig(configuration.hasSingleVoter):
 		// The library answers at once. docs/library-faults.md has the two stale reads that follow from this.
-	case s.log.idAt(index).Term != s.led:
-		s.report(readIndex, "{node} answers read {read} with index {index}, which comes before the first entry of its term {term}.", id, index, s.led)
+	case s.log.idAt(index).Term != s.ledTerm:
+		s.report(readIndex, "{node} answers read {read} with index {index}, which comes before the first entry of its term {term}.", id, index, s.ledTerm)
 	case s.actual.Options().LeaseReads || s.ledBefore: // a node that leads a term twice cannot tell old confirmations from new ones
 	case !s.config.voters.IsQuorum(confirmed):
 		s.report(readMajority, "{node} answers read {read}, though since it arrived the leader of term {term} has been confirmed only by {peers}, which is not a majority of {voters}.",
-			id, s.led, english.ListValues(confirmed.IDs()), s.config.String())
+			id, s.ledTerm, english.ListValues(confirmed.IDs()), s.config.String())
 	}
 }

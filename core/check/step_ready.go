@@ -11,8 +11,8 @@ import (
 
 // checkReady checks a Ready, which is the first thing that happens in its step.
 func (s *step) checkReady(rd *raft.Ready) {
-	s.readsIn, s.readsOut = s.readsIn+s.judged.reads, s.readsOut+len(rd.ReadStates)
-	s.judged = unsentCounts{}
+	s.readsIn, s.readsOut = s.readsIn+s.checkedUnsent.reads, s.readsOut+len(rd.ReadStates)
+	s.checkedUnsent = unsentCounts{}
 	vote, handed := core.Vote{Term: s.before.Term, Node: s.before.Vote}, s.handedVote
 	if rd.HardState != nil {
 		handed = core.HardStateOf(rd.HardState).Vote

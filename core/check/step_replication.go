@@ -17,7 +17,7 @@ func (s *step) checkLeaderMessage(m *raftpb.Message) {
 		commit = snapshotID(m).Index
 	}
 	switch {
-	case s.led == 0 || core.Term(m.GetTerm()) != s.led:
+	case s.ledTerm == 0 || core.Term(m.GetTerm()) != s.ledTerm:
 		s.report(honestLeader, "{node} sends {receiver} a {message} of term {term}, which it does not lead.", to, kind, m.GetTerm())
 	case commit > s.state.Commit:
 		s.report(honestLeader, "{node} tells {receiver} in a {message} that index {index} is committed, but its commit index is {commit}.", to, kind, commit, s.state.Commit)
@@ -33,7 +33,7 @@ func (s *step) checkLeaderMessage(m *raftpb.Message) {
 			s.report(completeHandOver, "{node} tells {receiver} to campaign, which has acknowledged index {index} of {last}.", to, acknowledged, s.log.last)
 		}
 	case commit > acknowledged:
-		s.report(commitWithinMatch, "{node} tells {receiver} in a heartbeat to commit index {commit}, but {receiver} has acknowledged only index {index} in term {term}.", to, commit, acknowledged, s.led)
+		s.report(commitWithinMatch, "{node} tells {receiver} in a heartbeat to commit index {commit}, but {receiver} has acknowledged only index {index} in term {term}.", to, commit, acknowledged, s.ledTerm)
 	default:
 		if context := string(m.GetContext()); s.heartbeats[context] == 0 {
 			s.heartbeats[context] = s.checker.event
@@ -52,7 +52,7 @@ func (s *step) checkSentEntry(m *raftpb.Message, sent core.LogID, index core.Ind
 func (s *step) checkAcknowledgement(m *raftpb.Message) {
 	known := s.before.Commit
 	if m.GetTo() == s.input.GetFrom() {
-		known = max(known, s.verified)
+		known = max(known, s.matchedUpTo)
 	}
 	switch index, to := core.Index(m.GetIndex()), core.NodeID(m.GetTo()); {
 	case index > known:
@@ -66,7 +66,7 @@ func (s *step) checkAcknowledgement(m *raftpb.Message) {
 func (s *step) checkCommit(before, after core.State) {
 	switch {
 	case after.Commit <= before.Commit:
-	case s.led != 0 && s.led == after.Term:
+	case s.ledTerm != 0 && s.ledTerm == after.Term:
 		s.checkLeaderCommit(s.log.idAt(after.Commit))
 	default:
 		s.checkFollowerCommit(after.Commit)
@@ -74,14 +74,14 @@ func (s *step) checkCommit(before, after core.State) {
 }
 
 func (s *step) checkLeaderCommit(id core.LogID) {
-	if id.Term != s.led && id.Term != 0 {
-		s.report(ownTermCommit, "{node} commits index {index}, which is from term {term}, while it leads term {current}.", id.Index, id.Term, s.led)
+	if id.Term != s.ledTerm && id.Term != 0 {
+		s.report(ownTermCommit, "{node} commits index {index}, which is from term {term}, while it leads term {current}.", id.Index, id.Term, s.ledTerm)
 		return
 	}
 	have := s.supporters(s.stored.disk.matches(id), func(p peer) bool { return p.acknowledged >= id.Index })
 	if !s.inAnyConfig(func(c configuration) bool { return c.voters.IsQuorum(have) }) {
 		s.report(majorityCommit, "{node} commits index {index} in term {term}, but knows it to be on disk only at {holders}, which is not a majority of {voters}.",
-			id.Index, s.led, english.ListValues(have.IDs()), s.config.String())
+			id.Index, s.ledTerm, english.ListValues(have.IDs()), s.config.String())
 	}
 }
 
@@ -91,11 +91,11 @@ func (s *step) checkFollowerCommit(index core.Index) {
 		told = snapshotID(s.input).Index
 	}
 	switch {
-	case !s.heedsLeader():
+	case !s.heardFromLeader():
 		s.report(followerCommit, "{node} commits index {index} as a {role}, though no leader of its term has told it to.", index, s.state.Role)
 	case index > told:
 		s.report(followerCommit, "{node} commits index {index}, though the leader's {message} commits only index {commit}.", index, s.input.GetType(), told)
-	case index > s.verified && !s.received(raftpb.MsgHeartbeat): // for a heartbeat, the leader has to know that the logs match
-		s.report(followerCommit, "{node} commits index {index}, though the leader's {message} shows only that their logs match up to index {matched}.", index, s.input.GetType(), s.verified)
+	case index > s.matchedUpTo && !s.received(raftpb.MsgHeartbeat): // for a heartbeat, the leader has to know that the logs match
+		s.report(followerCommit, "{node} commits index {index}, though the leader's {message} shows only that their logs match up to index {matched}.", index, s.input.GetType(), s.matchedUpTo)
 	}
 }

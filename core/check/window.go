@@ -57,25 +57,25 @@ func (w window) shrink(attempts, requests []keyOperation, order []*keyOperation)
 	if len(attempts) <= keep {
 		return w
 	}
-	newFrom := attempts[len(attempts)-keep].call
-	rest, gone := window{value: w.value, partial: true}, map[requestID]bool{}
+	keepFrom := attempts[len(attempts)-keep].call
+	rest, dropped := window{value: w.value, partial: true}, map[requestID]bool{}
 	for _, a := range order {
-		if a == nil || a.call >= newFrom {
+		if a == nil || a.call >= keepFrom {
 			break
 		}
 		if a.outcome != core.Answered || a.response.Status != fsm.StatusError {
 			_, rest.value = rest.value.execute(a.command)
 		}
-		gone[a.requestID()] = true
+		dropped[a.requestID()] = true
 	}
 	for _, a := range requests {
-		if a.outcome == core.InDoubt && a.returned < newFrom {
-			gone[a.requestID()] = true
+		if a.outcome == core.InDoubt && a.returned < keepFrom {
+			dropped[a.requestID()] = true
 		}
 	}
 	for _, a := range attempts {
-		wasRefused := a.outcome == core.Refused && a.call < newFrom
-		if !wasRefused && !gone[a.requestID()] {
+		wasRefused := a.outcome == core.Refused && a.call < keepFrom
+		if !wasRefused && !dropped[a.requestID()] {
 			rest.recent = append(rest.recent, a.at)
 		}
 	}
