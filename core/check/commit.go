@@ -10,11 +10,9 @@ import (
 	"glassraft/core/say"
 )
 
-// commitRecord identifies the last entry that is known to be committed in a term. The field
-// term is that of the leader that committed the entry, which may be later than the entry's
-// own.
+// commitRecord identifies the last entry that is known to have been committed during a term.
 type commitRecord struct {
-	term core.Term
+	term core.Term // the term of the leader that committed the entry; may be later than id.Term
 	id   core.LogID
 	node core.NodeID // the first node whose commit index reached the entry
 }
@@ -27,11 +25,13 @@ func (c *Checker) highestCommit() core.Index {
 	return c.committed[len(c.committed)-1].id.Index
 }
 
-// checkNewCommit checks Durable Commit when a node raises the highest commit index of the cluster.
-// That node is the leader, because followers learn about commits from it. By Log Matching, a disk
-// that has the last committed entry also has all earlier ones. The voters are those of the node's
-// own configuration: etcd/raft switches to a configuration when it applies the entry, while the
-// Raft paper does so when it appends it (§6). durability.go checks entries that disks lose later.
+// checkNewCommit checks Durable Commit when a node raises the highest commit index of the cluster. That node is the
+// leader, because followers learn about commits from it. It is enough to check the last committed entry: by Log
+// Matching, a disk that has it also has all earlier ones.
+//
+// The majority is counted in the configuration that the node has applied, because etcd/raft switches to a configuration
+// when it applies the entry. (The Raft paper, §6, switches on appending it.) durability.go checks for entries that
+// disks lose later.
 func (c *Checker) checkNewCommit(n *nodeModel, after *core.State) {
 	term, found := n.term(after.Commit, c.unsavedEntries(n))
 	if !found {
@@ -82,7 +82,7 @@ func (c *Checker) majorityHasEntry(voters []core.NodeID, id core.LogID) bool {
 
 // replicaSet says which voters of a set have an entry on disk.
 type replicaSet struct {
-	template say.Text // a template for the voters
+	template say.Text // names the set in a report: "the voters {voters}" or "the outgoing voters {voters}"
 	voters   []core.NodeID
 	have     []core.NodeID
 }
@@ -92,7 +92,6 @@ func (c *Checker) findReplicas(template say.Text, voters []core.NodeID, id core.
 	return replicaSet{template: template, voters: voters, have: have}
 }
 
-// filterNodes returns the nodes that match the predicate.
 func filterNodes(ids []core.NodeID, keep func(core.NodeID) bool) []core.NodeID {
 	return slices.DeleteFunc(slices.Clone(ids), func(id core.NodeID) bool { return !keep(id) })
 }

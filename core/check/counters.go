@@ -4,7 +4,8 @@ import (
 	"glassraft/core"
 )
 
-// This file counts things other than violations, for the conditions of scripts and searches.
+// This file counts things other than violations. Scripts (core/script) and searches (core/find) use the counts in their
+// conditions.
 
 // Mistakes returns how often the drivers' deliberate bugs have taken effect
 // (core.Options.Breaks), plus how often a rule that is switched off would have changed a
@@ -15,7 +16,7 @@ func (c *Checker) Mistakes() int { return c.mistakeCount }
 // which several nodes campaigned, at the same time or not, and none could win.
 func (c *Checker) SplitVotes() int { return c.elections.Stalemates() }
 
-// AppliedInDoubt returns how many requests took effect although they ended in doubt.
+// AppliedInDoubt returns the number of attempts that ended in doubt, but whose entry was applied.
 func (c *Checker) AppliedInDoubt() int {
 	count := 0
 	for a := range c.ledger.All() {

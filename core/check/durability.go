@@ -9,16 +9,16 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// This file checks the second half of Durable Commit: a committed entry has to stay on
-// disk. When an entry is committed a majority has it, so every majority of the voters
-// includes a disk with it, and no node can be elected without it. A membership change
-// preserves this, because a majority of the old voters must commit the change. A crash
-// leaves the disk as it is, and a snapshot that covers the entry replaces it.
+// This file checks the second half of Durable Commit: a committed entry has to stay on disk. When an entry is
+// committed, a majority has it. Every majority therefore includes a node with the entry, and no node can be elected
+// without it. A membership change preserves this, because a majority of the old voters must commit the change. Crashes
+// and snapshots preserve it too: a crash leaves the disk as it is, and a snapshot that covers the entry counts as a
+// copy of it.
 //
-// So the disks are checked only when one of them loses entries: to a leader's entries, a
-// compaction, a wipe or a backup. Runs that check steps also look when a snapshot replaces a
-// log, and when the voters change, which can bring an earlier loss to light. By Log Matching
-// it is enough to look for the last committed entry.
+// So the disks are checked only when one of them loses entries, because a leader overwrites them, the log is compacted,
+// or the disk is wiped or restored from a backup. With CheckSteps, they are also checked when a snapshot replaces a
+// log, and when the voters change, which can reveal an earlier loss. By Log Matching, it is enough to look for the last
+// committed entry.
 
 // appliedConfig is the newest configuration that any node has applied, or that
 // force-new-cluster created since then.
@@ -51,9 +51,8 @@ func (d *diskModel) hasPrefixUpTo(id core.LogID) bool {
 	return d.hasEntry(id) && (d.gap == logGap{} || id.Index < d.gap.first)
 }
 
-// onCompacted looks for a gap between the snapshot and the rest of the log. There is no gap
-// if the state machine is also on disk, because the machine holds the result of the
-// discarded entries.
+// onCompacted checks whether a compaction went beyond the node's snapshot, which leaves a gap before the rest of the
+// log. With DurableMachine there is no gap, because the state machine on disk already reflects the discarded entries.
 func (c *Checker) onCompacted(fx core.Compacted) {
 	actual, err := c.cluster.Node(fx.Node)
 	if err != nil || actual.Options().DurableMachine {
@@ -88,8 +87,8 @@ func (c *Checker) onDiskCopied(fx core.DiskCopied) {
 	c.backups = append(c.backups, diskBackup{disk: n.disk.clone(), saved: n.saved})
 }
 
-// onDiskRestored replaces a node's disk with a backup. The node forgets everything that it saved
-// since, which may break a guarantee.
+// onDiskRestored replaces a node's disk with a backup. The node forgets everything that it has saved since the backup,
+// which may violate a safety property.
 func (c *Checker) onDiskRestored(fx core.DiskRestored) {
 	n, backup := c.node(fx.Node), c.backups[fx.Copy.Number-1]
 	c.checkEntryLoss(n, func() { n.disk = backup.disk.clone() })
@@ -116,8 +115,8 @@ func (c *Checker) checkEntryLoss(n *nodeModel, modify func()) {
 	}
 }
 
-// checkOverwrite is checkEntryLoss for entries or a snapshot from a leader. If a leader was already reported for lacking
-// committed entries, it does not report that they are overwritten.
+// checkOverwrite is like checkEntryLoss, for a write of entries or of a snapshot that came from a leader. It reports
+// nothing once Leader Completeness has been violated, because overwritten entries are then just a consequence.
 func (c *Checker) checkOverwrite(n *nodeModel, modify func()) {
 	if c.hasViolation(LeaderCompleteness) {
 		modify()
@@ -126,9 +125,9 @@ func (c *Checker) checkOverwrite(n *nodeModel, modify func()) {
 	c.checkEntryLoss(n, modify)
 }
 
-// checkVoterLoss calls modify, which may change the newest configuration. It reports a violation if a majority of the new
-// voters lacks a committed entry, because the disks that have it left the cluster. Only runs that check steps look for this,
-// so that the others keep their results.
+// checkVoterLoss calls modify, which may change the newest configuration. It reports a violation if a majority of the
+// new voters lacks a committed entry, because the nodes that have the entry are no longer voters. It checks this only
+// with CheckSteps, so that existing runs without that option keep their results.
 func (c *Checker) checkVoterLoss(n *nodeModel, modify func()) {
 	if len(c.committed) == 0 || !c.checksSteps() {
 		modify()

@@ -6,24 +6,21 @@ import (
 	"glassraft/core"
 )
 
-// Leader Append-Only is about raft's own log, not about the disk. With asynchronous storage
-// writes, a node can win an election while writes from its time as a follower are still
-// queued. When those finish, the leader's disk loses entries that its log had already lost.
-// So neither a truncated disk nor a leader that writes old entries is a violation. The
+// Leader Append-Only is about raft's own log, which is the log on disk followed by the unsaved entries
+// (core.Node.Unsaved). With asynchronous storage writes, a node can win an election while writes from its time as a
+// follower are still queued. When those writes finish, they may truncate the disk, but only to match what raft's log
+// already was. So it is not a violation if a leader truncates its disk or writes entries from older terms. The
 // following are violations:
 //
-//   - raft's own log, which is the disk followed by Unsaved, gets shorter while
-//     the node leads;
-//   - the leader appends a request at an index that its log had already
-//     reached;
-//   - the leader writes an entry from its own term at or before the last index
-//     that its log had when it was elected: that entry replaced another;
-//   - the leader overwrites an entry from its own term on disk. The queue is
-//     first in, first out, so that cannot be a write from before its election.
+//   - raft's own log gets shorter while the node leads;
+//   - the leader appends a request at an index that its log had already reached;
+//   - the leader writes an entry from its own term at an index that its log had reached when it was elected, which
+//     means that the entry replaced another;
+//   - the leader overwrites an entry from its own term on disk. Writes complete in order, so this cannot be a write
+//     from before its election.
 //
-// Together they find every entry that a leader replaces or deletes, at the
-// latest when it is written. The cost depends on neither the length of the log
-// nor that of Unsaved.
+// Together, these checks find every entry that a leader replaces or deletes, at the latest when the change is written.
+// Their cost doesn't depend on the length of the log or on the number of unsaved entries.
 
 // leaderLog describes a leader's log during its term.
 type leaderLog struct {
@@ -66,8 +63,8 @@ func (c *Checker) checkLeaderCompleteness(n *nodeModel, term core.Term, unsaved 
 	}
 }
 
-// checkLaterLeaders checks Leader Completeness for a commit that comes late: when a later term already has a leader. It
-// reports each such leader once, for the first committed entry that it lacks.
+// checkLaterLeaders checks Leader Completeness when an old leader commits an entry after a later term has already
+// elected a leader. It reports each of these later leaders once, for the first committed entry that it lacks.
 func (c *Checker) checkLaterLeaders(commit commitRecord) {
 	for _, n := range c.nodes {
 		if n == nil || n.leadership.term <= commit.term {
@@ -117,8 +114,8 @@ func (c *Checker) checkLeaderWrite(n *nodeModel, entries []*raftpb.Entry) {
 	}
 }
 
-// checkLeaderLogLength checks that a leader's log has not become shorter. It skips nodes
-// that the event took down: raft's log is gone then, and the write was torn.
+// checkLeaderLogLength checks that a leader's log has not become shorter. It skips a node that went down during the
+// event, because its unsaved entries are gone and its last write may be incomplete.
 func (c *Checker) checkLeaderLogLength(n *nodeModel) {
 	if actual, err := c.cluster.Node(n.id); err != nil || !actual.Up() {
 		return
@@ -148,8 +145,8 @@ func (n *nodeModel) lastIndex(unsaved []*raftpb.Entry) core.Index {
 	return n.disk.last
 }
 
-// term returns the term of an entry in raft's own log; false if the log has no
-// entry at the index, or only a later snapshot covers it.
+// term returns the term of an entry in raft's own log. It returns false if the index is beyond the end of the log, or
+// before the last index of an installed snapshot.
 func (n *nodeModel) term(index core.Index, unsaved []*raftpb.Entry) (core.Term, bool) {
 	if len(unsaved) == 0 || uint64(index) < unsaved[0].GetIndex() {
 		return n.disk.term(index)

@@ -33,8 +33,8 @@ const alternativesMax = 3
 // joins an ErrUndecided into its error for each key that needs more steps, and still checks the
 // other keys.
 //
-// porcupine searches in a goroutine of its own. Linearizable waits for it, one key at a time, so
-// that nothing runs concurrently.
+// The porcupine library does the search in its own goroutine. Linearizable waits for it, one key at a time, so nothing
+// runs concurrently.
 func (c *Checker) Linearizable(stepsMax int) ([]Violation, error) {
 	verdict := c.history.checkAll(stepsMax)
 	return verdict.Violations, verdict.Undecided
@@ -77,8 +77,8 @@ func countInDoubt(operations []keyOperation) int {
 	return doubts
 }
 
-// firstViolation returns the violation for the first answer that no order explains. It can use a
-// binary search: if no order explains the answers up to some time, none explains them later.
+// firstViolation returns the violation for the first answer that no order explains. A binary search finds that answer,
+// because once a prefix of the history is not linearizable, no longer prefix is either.
 func firstViolation(operations []keyOperation, stepsMax int) Violation {
 	var answered []*keyOperation
 	for i := range operations {
@@ -114,7 +114,8 @@ func firstViolation(operations []keyOperation, stepsMax int) Violation {
 	}
 }
 
-// answerValue returns a response as a value for a template. A key's value is the user's own text.
+// answerValue converts a response to an argument for say.Fill. A stored value is the user's own text, so it is marked
+// as verbatim and is not translated.
 func answerValue(r core.Response) any {
 	if r.Status == fsm.StatusValue {
 		return say.Verbatim(r.String())

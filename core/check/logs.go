@@ -24,8 +24,8 @@ type termRun struct {
 	term  core.Term
 }
 
-// term returns the term of the entry at index; false if it is not on disk, or
-// only a later snapshot covers it.
+// term returns the term of the entry at index. It returns false if the index is beyond the end of the log, or before
+// snapshotIndex.
 func (d *diskModel) term(index core.Index) (core.Term, bool) {
 	if index > d.last {
 		return 0, false
@@ -53,7 +53,6 @@ func (d *diskModel) truncate(last core.Index) {
 	}
 }
 
-// appendEntry appends the entry at index.
 func (d *diskModel) appendEntry(index core.Index, term core.Term) {
 	d.last = index
 	if len(d.runs) == 0 || d.runs[len(d.runs)-1].term != term {
@@ -74,7 +73,7 @@ type writtenEntry struct {
 	previousTerm core.Term // term of the previous entry
 	kind         raftpb.EntryType
 	data         []byte        // the entry's payload; shared with the log, so it must not be modified
-	next         *writtenEntry // next entry at the same index; clones share the whole list except its head
+	next         *writtenEntry // another entry at the same index; clones of the Checker share all but the head
 }
 
 // onEntriesAppended records entries that reached a disk, and checks Log Matching and Leader
@@ -111,9 +110,9 @@ func (c *Checker) writeEntries(n *nodeModel, entries []*raftpb.Entry) {
 	}
 }
 
-// checkLogMatching checks Log Matching: it compares an entry with the first one that was written
-// with the same index and term. It also compares the terms of their previous entries. If
-// those agree for every entry, all logs with an entry also agree on everything before it.
+// checkLogMatching compares an entry with the first one that any node wrote with the same index and term. It also
+// compares the terms of the entries just before them. If those terms always agree, then by induction two logs that
+// share an entry also share everything before it.
 func (c *Checker) checkLogMatching(index core.Index, entry *writtenEntry) {
 	p := c.slots.At(uint64(index))
 	first := p.findTerm(entry.term)

@@ -5,10 +5,10 @@ import (
 	"glassraft/core/say"
 )
 
-// This file checks Monotonic Commit and Monotonic Term: a node's commit index and term
-// never go back, and it never changes its vote in a term. In memory this is true from a
-// start to the next crash, which may lose unsaved changes. On disk it is always true, even
-// across crashes: a disk that forgets a vote can lead to two leaders in one term.
+// This file checks Monotonic Commit and Monotonic Term: a node's commit index and term never decrease, and it never
+// changes its vote within a term. The state in memory must obey this only while the node is up, because a crash may
+// lose unsaved changes. The state on disk must obey it even across crashes: a disk that forgets a vote can lead to two
+// leaders in one term.
 
 // checkMonotonic compares the state in a node's memory before and after a change.
 func (c *Checker) checkMonotonic(n *nodeModel, before, after *core.State) {

@@ -6,22 +6,24 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// Reach says whether a peer can answer a node while the faults last, or gives the first reason why not.
+// Reach says whether a peer can respond to a node under the current faults. If it cannot, Reach is the first of the
+// reasons below that applies.
 type Reach uint8
 
 const (
-	PeerMissing   Reach = iota // no node has its id
+	PeerMissing   Reach = iota // the peer doesn't exist
 	PeerDown                   // it has crashed
 	PeerPaused                 // it is paused
 	PeerHanging                // its disk hangs
-	PeerUnreached              // the link to it is cut, or loses every message
-	PeerMovedOn                // it is in a later term than the node, which leads
-	PeerUnheard                // the link back is cut, or loses every message
-	PeerAnswers                // it can answer
+	PeerUnreached              // the link from the node to the peer is cut, or loses every message
+	PeerMovedOn                // the node is a leader, but the peer is in a later term
+	PeerUnheard                // the link from the peer to the node is cut, or loses every message
+	PeerAnswers                // the peer can respond
 )
 
-// ReachOf says for each node, including the given one, whether it can answer that node. If writing is true, the answer needs a
-// write to disk, as for a vote or an entry. It doesn't look at held messages, or at links that lose only some messages.
+// ReachOf returns the Reach of every node of the cluster as a peer of node, including node itself. Set writing if the
+// response requires a write to disk, as a vote or an append does. ReachOf ignores messages that are being held back,
+// and links that lose only some messages.
 func ReachOf(c *core.Cluster, node *core.Node, writing bool) map[core.NodeID]Reach {
 	r, peers := ledger.ReachOf(c, node, writing), map[core.NodeID]Reach{}
 	for reach, nodes := range []nodeset.Set{

@@ -15,21 +15,23 @@ import (
 // register is porcupine's sequential specification of one key. It does what fsm.KV does to that
 // key, and also keeps the search short if operations are in doubt.
 //
-// An operation in doubt took effect at some time after its call, or never. For porcupine, such an
-// operation returns after all others, and it has no effect after endMarker, which follows the last
-// answer. But porcupine would try every subset of these operations, in every order and at every
-// position. So the register rejects an order if one of them takes effect without helping to explain
-// an answer. That loses nothing: any order that explains the answers still does so if the useless
-// operations move behind the marker. An operation is useless if
+// An operation in doubt takes effect at some time after its call, or never. To express that for porcupine, the history
+// gets an endMarker after the last answer, and operations in doubt return after the marker. One that porcupine orders
+// after the marker has no effect.
 //
-//   - it changes nothing, or if its value appears in no answer and no cas expects it, not
-//     even as the prefix of a value that appends have extended;
-//   - before anything has read its value, it is followed by a set, or by another
-//     operation in doubt that does not read the value.
+// Left alone, porcupine would try every subset of the operations in doubt, in every order and at every position. So the
+// register rejects an order in which one of them takes effect uselessly, without helping to explain an answer. No
+// solution is lost, because a valid order stays valid if its useless operations move after the marker. An operation in
+// doubt is useless if
 //
-// For the same reason, all values that appear in no answer, not even as a prefix, count as the same value
-// (registerValue.unseen). Otherwise, porcupine would try ten overlapping requests in each of their
-// 3,628,800 orders, although the order makes no difference.
+//   - it changes nothing;
+//   - the value that it writes is unobserved: it is not a prefix of any value that an answer contains or a cas expects
+//     (prefixes count because appends can extend the value); or
+//   - before anything has read its value, it is followed by a set, or by another operation in doubt that does not read
+//     the value.
+//
+// The register also treats all unobserved values as equal. Otherwise, porcupine would try ten overlapping writes in
+// each of their 3,628,800 orders, although the order makes no difference.
 type register struct {
 	observed    []string // values that appear in an answer or that a cas expects, sorted
 	sawNotFound bool     // true if some answer is "not found"
@@ -58,9 +60,9 @@ type registerValue struct {
 	found   bool
 	unread  bool // true if an operation in doubt wrote the value, and nothing has read it since
 	pastEnd bool // true once endMarker has been applied
-	// unobserved is true if the value appears in no answer, not even as a prefix. text is then empty.
+	// unobserved is true if no answer depends on the value (see register.isObserved). text is then empty.
 	unobserved bool
-	lastCall   int64 // call time of the last operation that only replaced one unseen value by another; see tryStep
+	lastCall   int64 // call time of the previous operation, if it went from one unobserved value to another; see tryStep
 }
 
 func (v registerValue) hash() uint64 {
@@ -101,7 +103,7 @@ func newRegisterFrom(initial registerValue, keyOps []keyOperation, until int64, 
 			r.sawDelete = r.sawDelete || a.command.Verb == fsm.Delete
 		}
 	}
-	r.sawTooLong = r.sawTooLong && r.lengthMax > fsm.ValueBytesMax // if no value can be that long, the error came from the session check
+	r.sawTooLong = r.sawTooLong && r.lengthMax > fsm.ValueBytesMax // otherwise the error was for a stale sequence number
 	slices.Sort(r.observed)
 	return r
 }
@@ -123,10 +125,10 @@ func (r *register) isLinearizable(keyOps []keyOperation, until int64) (ok, decid
 	return ok, ok || r.stepsLeft > 0
 }
 
-// searchState is the value of a register after the first operations of an order.
+// searchState is porcupine's state: the register's value after a prefix of the order that is being tried.
 type searchState struct {
 	value registerValue
-	done  int // the number of those operations
+	done  int // length of the prefix
 }
 
 // operations returns the history up to a logical time in porcupine's form, without the
@@ -186,9 +188,9 @@ func (r *register) step(state, input, output any) (bool, any) {
 	return true, searchState{next, s.done + 1}
 }
 
-// tryStep applies an operation to a value, and reports whether it may come next in the order. The
-// order of consecutive operations that only replace one unseen value by another does not
-// matter, so tryStep accepts them only in the order of their calls.
+// tryStep applies an operation to a value, and reports whether the operation may come next in the order. If consecutive
+// operations only replace one unobserved value by another, their order doesn't matter, so tryStep accepts them only in
+// the order of their calls.
 func (r *register) tryStep(v registerValue, input, output any) (bool, registerValue) {
 	ok, next := r.apply(v, input, output)
 	next = r.normalise(next)
@@ -236,11 +238,11 @@ func (r *register) apply(v registerValue, input, output any) (bool, registerValu
 		}
 		r.wildcardAnswer = answer
 		return true, next
-	case recorded.Status == fsm.StatusError: // the error may come from the command or from the session check
+	case recorded.Status == fsm.StatusError: // the command failed, or its sequence number was stale
 		v.unread = false
 		return answer.Status == fsm.StatusError || a.session != sessionKey{}, v
 	case v.unobserved && (a.command.Verb == fsm.Get || a.command.Verb == fsm.CAS):
-		return false, v // the answer would contain the value, but an unseen value appears in no answer
+		return false, v // the answer would contain the value, but no answer contains an unobserved value
 	case v.unread && a.command.Verb == fsm.Set:
 		return false, v
 	}

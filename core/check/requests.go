@@ -4,17 +4,18 @@ import (
 	"glassraft/core"
 )
 
-// This file finds requests, including membership changes. The handle of its latest attempt stands for a request.
+// This file looks up requests, including membership changes. It identifies a request by the handle of its latest
+// attempt.
 
-// OwnCopy is what a node's own state machine held for a key when the node was asked to read it.
+// OwnCopy is the value that a key had in a node's local state machine when the node received a read of that key.
 type OwnCopy struct {
 	Value string
 	Found bool
-	Stale bool // another value had been committed by then
+	Stale bool // a different value had already been committed
 }
 
-// StatusOf returns the status of the request that has an attempt with a handle. Its Node is the one whose outcome counts. The
-// cluster must be the observed one.
+// StatusOf returns the status of a request, given the handle of any of its attempts. Status.Node is the node that
+// received the attempt whose outcome is reported. cluster must be the one passed to Observe.
 func (c *Checker) StatusOf(cluster *core.Cluster, handle core.HandleID) Status {
 	a := c.ledger.Last(c.ledger.Attempt(handle))
 	s := c.statusOf(cluster, a)
@@ -25,7 +26,7 @@ func (c *Checker) StatusOf(cluster *core.Cluster, handle core.HandleID) Status {
 	return s
 }
 
-// Newest returns the latest requests, newest first.
+// Newest returns the handles of up to limit requests, newest first. Each is the handle of the latest attempt.
 func (c *Checker) Newest(limit int) (list []core.HandleID) {
 	for a := range c.ledger.Newest() {
 		if len(list) == limit {
@@ -36,7 +37,8 @@ func (c *Checker) Newest(limit int) (list []core.HandleID) {
 	return list
 }
 
-// Unanswered returns the requests of a kind that wait at a node of the observed cluster, oldest first.
+// Unanswered returns the requests of one kind, such as core.KindRead, that are waiting at a node, oldest first. The
+// node must belong to the cluster passed to Observe.
 func (c *Checker) Unanswered(node *core.Node, kind core.EventKind) (list []core.HandleID) {
 	for h := range node.Waiting() {
 		if h.Kind() != kind {
@@ -50,10 +52,10 @@ func (c *Checker) Unanswered(node *core.Node, kind core.EventKind) (list []core.
 	return list
 }
 
-// LastActive returns the request that was sent or has ended last, or zero.
+// LastActive returns the request that was most recently sent or ended, or the zero handle if there is none.
 func (c *Checker) LastActive() core.HandleID { return c.ledger.Last(c.ledger.LastActive()).Handle }
 
-// RequestIn returns the request in a log entry, or zero.
+// RequestIn returns the request for which a log entry was created, or the zero handle if there is none.
 func (c *Checker) RequestIn(entry core.LogID) core.HandleID {
 	return c.ledger.Last(c.ledger.AttemptIn(entry)).Handle
 }

@@ -12,54 +12,62 @@ import (
 	"glassraft/core/say"
 )
 
-// The files step*.go check the StepRules. A step is what one node does in one event. It is judged by what the node knew:
-// the messages that it has received since it started, and the writes that its disk has completed. The library is asked only
-// what it decided: its State, its unsaved entries, its unsent messages and how many reads it holds. Its trackers, its quorums
-// and its comparisons of logs are what is being tested, so none of them is used.
+// The step*.go files check the StepRules. Each step is checked against what the node could know at that moment: the
+// messages that it has received since it started, the writes that its disk has completed, and the ticks of its clock.
+// From these, the checker works out the node's log, its configuration, and which peers have voted, acknowledged entries
+// or answered heartbeats.
 //
-// Messages are judged in the step that creates them, because the node may know more by the time that a Ready hands them out.
+// The checker reads from raft only what raft decided: term, vote, role, commit index, unsaved entries, unsent messages,
+// each Ready, and the number of waiting reads. It doesn't use raft's progress trackers, quorum code or log comparisons,
+// because those are under test.
+//
+// A message is checked in the step that creates it, because the node may know more by the time that it appears in a
+// Ready.
 
-// stepModel is what the checks of steps remember between events.
+// stepModel is what the step checks remember between events.
 type stepModel struct {
-	nodes    []knowledge // the element at index i is about the node with the id i+1
+	nodes    []knowledge // indexed by node ID - 1
 	inFlight map[core.MsgID]*core.Message
 }
 
-// knowledge is what a node has learnt and decided since it started. A new field must go into addTo.
+// knowledge is the checker's model of what a node has learnt and decided since it started. If you add a field, also
+// hash it in addTo.
 type knowledge struct {
 	state  core.State
-	log    diskModel // the log in memory, as the node's steps should have left it
+	log    diskModel // what raft's own log should be, including unsaved entries
 	config configuration
 	votes  nodeset.Set // the other nodes that granted a vote or a pre-vote in the current campaign
 	peers  [core.NodesMax + 1]peer
-	// termWentBack is true once the node's term has gone back. That violates Monotonic Term, and the rules assume that it holds.
+	// termWentBack is true once the node's term has decreased, which violates Monotonic Term. The step rules rely on
+	// that property, so the node's steps are then no longer checked.
 	termWentBack bool
 
 	clock             core.Time
 	ticks             int // number of ticks since the start
-	leaseEnd          int // the tick until which the node is loyal to its leader
-	silenceCountsFrom int // the tick from which a leader counts the silence of its followers
+	leaseEnd          int // the tick at which the leader's lease ends; until then, the node should support no candidate
+	silenceCountsFrom int // the tick at which the leader's CheckQuorum timer was last reset
 
-	lastRequest core.HandleID
+	lastRequest core.HandleID // the last request that recordRead has seen
 	reads       map[core.HandleID]waitingRead
-	readsInRaft int            // how many reads raft held after the last step; core.Cluster.Digest covers them
-	heartbeats  map[string]int // for each context, the first event of this leadership in which a heartbeat carried it
+	readsInRaft int            // reads waiting in raft after the last step; already hashed by core.Cluster.Digest
+	heartbeats  map[string]int // by context: the event in which this leader first sent a heartbeat with that context
 	highestLed  core.Term      // the highest term that the node has led; a restart keeps it
-	ledBefore   bool           // true if the node may have led its term before it lost its disk or its last writes
+	ledBefore   bool           // the node may be leading its term for the second time, after losing its disk or writes
 
-	handedVote    core.Vote  // the last term and vote that a Ready handed out to write
-	handedApply   core.Index // the last index that a Ready handed out to apply, or that a snapshot covers
-	checkedUnsent unsentCounts
+	handedVote    core.Vote    // the last term and vote that a Ready handed out to write
+	handedApply   core.Index   // the last index that a Ready handed out to apply, or that a snapshot covers
+	checkedUnsent unsentCounts // how much of raft's unsent output has already been checked
 }
 
 // peer is what a leader has heard from another node in its term.
 type peer struct {
 	acknowledged   core.Index
-	confirmedEvent int // the event that sent the latest heartbeat that the peer has confirmed
+	confirmedEvent int // the event in which the newest heartbeat context that the peer has echoed was first sent
 	heardTick      int // the tick of the peer's latest response
 }
 
-// unsentCounts are the lengths of the lists of hooks.Unsent.
+// unsentCounts holds the lengths of the three queues that raft keeps for the next Ready (see hooks.Unsent): messages
+// that can be sent at once, messages that must wait for a write, and ReadStates.
 type unsentCounts struct{ atOnce, afterWrite, reads int }
 
 func countUnsent(n *core.Node) unsentCounts {
@@ -76,11 +84,11 @@ func (m stepModel) clone() stepModel {
 	return m
 }
 
-// checksSteps reports whether steps are checked. The checks end when a driver's bug or a missing rule first takes effect:
-// that step is wrong on purpose, and the rules for all later ones assume that it was not.
+// checksSteps reports whether steps are checked. The checks end at the run's first mistake, because that step is wrong
+// on purpose, and the rules for later steps assume that all earlier ones were right.
 func (c *Checker) checksSteps() bool { return c.mistakeCount == 0 && c.cluster.Config().CheckSteps }
 
-// checkSteps checks the step of each node that an event concerned. The models of the disks are up to date already.
+// checkSteps checks the step of each node that was involved in an event. Observe has already updated the disk models.
 func (c *Checker) checkSteps(e core.Event, effects core.Effects) {
 	if c.steps.inFlight == nil {
 		c.steps.inFlight = map[core.MsgID]*core.Message{}
@@ -140,7 +148,7 @@ func (c *Checker) checkSteps(e core.Event, effects core.Effects) {
 	}
 }
 
-// resetKnowledge gives a node that starts the knowledge that is on its disk.
+// resetKnowledge initializes the knowledge of a new or restarted node from its disk.
 func (c *Checker) resetKnowledge(id core.NodeID) {
 	actual, k := c.cluster.Nodes()[id-1], &c.steps.nodes[id-1]
 	state := actual.State()
@@ -164,19 +172,22 @@ type step struct {
 	checker *Checker
 	id      core.NodeID
 	actual  *core.Node
-	stored  *nodeModel      // has the model of the node's disk
-	input   *raftpb.Message // the message that the node received from another; nil if there is none
+	stored  *nodeModel      // the checker's model of the node's disk
+	input   *raftpb.Message // the message that the node received from a peer; nil if there is none
 	before  core.State
 
-	// An event can apply several membership changes, and a leader can commit under each configuration.
+	// The configuration before the step, and the one after each membership change that the step applied. A leader can
+	// commit under any of them.
 	earlierConfig configuration
 	laterConfigs  []configuration
 
-	ledTerm     core.Term  // the term that the node led at some moment of the step; 0: none
+	ledTerm     core.Term  // the term in which the node was leader before or after the step; 0 if it wasn't
 	matchedUpTo core.Index // the index up to which the input shows that the log matches the leader's
 
-	readsIn  int // the reads, and answers to reads, that the node must keep or pass on
-	readsOut int // the reads that it answered, forwarded or handed out in a Ready
+	// readsIn counts the reads and read responses that the node took on in this step. readsOut counts those that it
+	// answered, forwarded or handed out. checkReadsAreKept compares the two.
+	readsIn  int
+	readsOut int
 }
 
 // check checks the step, and updates the node's knowledge.
@@ -226,8 +237,8 @@ func (s *step) check(e core.Event, effects core.Effects) {
 	s.checkStepDown()
 }
 
-// report records that the step broke a rule.
-// The first name in the reason stands for the node, and takes none of the values.
+// report records that the step broke a rule. The node's ID fills the first placeholder in reason, and values fill the
+// others.
 func (s *step) report(rule Property, reason say.Text, values ...any) {
 	s.checker.reportViolation(rule, []core.NodeID{s.id}, reason, append([]any{s.id}, values...)...)
 }
@@ -251,13 +262,13 @@ func (s *step) heardFromLeader() bool {
 	return s.receivedFresh(raftpb.MsgApp) || s.receivedFresh(raftpb.MsgHeartbeat) || s.receivedFresh(raftpb.MsgSnap)
 }
 
-// respondsTo reports whether m goes to the sender of the input, which is of the given type and not stale.
+// respondsTo reports whether the node received a message of this type that is not stale, and m goes to its sender.
 func (s *step) respondsTo(m *raftpb.Message, kind raftpb.MessageType) bool {
 	return s.receivedFresh(kind) && m.GetTo() == s.input.GetFrom()
 }
 
-// receive checks the node's reaction to the term of the input, and records what the input tells it. refused is true if
-// raft returned an error for the message, as it does for a response from outside its configuration.
+// receive checks how the node reacted to the term of the input, and adds the input to the node's knowledge. refused is
+// true if raft returned an error for the message, as it does for a response from a node outside its configuration.
 func (s *step) receive(refused bool) {
 	m, from, term := s.input, core.NodeID(s.input.GetFrom()), core.Term(s.input.GetTerm())
 	if s.stale() {
@@ -307,8 +318,8 @@ func (s *step) checkUnsent() {
 	s.checkedUnsent = countUnsent(s.actual)
 }
 
-// checkMessage checks what a new message claims. A refusal claims nothing. What a node tells itself is judged when it wins or
-// commits.
+// checkMessage checks that a new message is justified. It skips rejections, which promise nothing. It also skips the
+// node's messages to itself: checkWin and checkLeaderCommit check its own vote and acknowledgement.
 func (s *step) checkMessage(m *raftpb.Message) {
 	if m.GetReject() || core.NodeID(m.GetTo()) == s.id {
 		return

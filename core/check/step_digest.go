@@ -2,8 +2,10 @@ package check
 
 import "glassraft/core"
 
-// This file hashes what the rules for steps remember, for a search that visits equal states once. A faulty library can be in
-// one state after two runs in which a node has learnt different things, and its next step is then wrong in only one of them.
+// This file hashes the state of the step checks. The exhaustive search in core/find skips states that it has already
+// visited, and the cluster's own hash is not enough to recognize them. For example, if raft had a bug, it could be in
+// the same state whether or not a vote had arrived. Becoming leader would then be legal in one run and a violation in
+// the other, so the search must explore both.
 
 // digest is a hash of a sequence of numbers.
 type digest uint64
@@ -28,9 +30,10 @@ func (c *Checker) stepDigest() uint64 {
 	return uint64(d)
 }
 
-// addTo adds whatever can decide how a later step is judged, and is not in core.Cluster.Digest. The rules only compare ticks
-// and the numbers of events, so it adds distances and orders in their place. A node that wins an election forgets its peers
-// and heartbeats, so those count only while it leads.
+// addTo adds to d everything that can affect the check of a later step and is not already in core.Cluster.Digest. The
+// rules use ticks and event numbers only in comparisons, so it hashes tick differences and the relative order of events
+// instead of absolute values. It hashes peers and heartbeats only for a leader, because winning an election resets
+// them.
 func (k *knowledge) addTo(d digest) digest {
 	d = d.add(uint64(k.log.snapshotIndex), uint64(k.log.last))
 	for _, run := range k.log.runs {

@@ -10,11 +10,12 @@ import (
 
 // This file checks terms, campaigns, votes and the end of a leadership.
 
-// transferContext marks a request for a vote that the old leader has asked for.
+// transferContext is the Context that raft puts in a vote request during a leadership transfer.
 const transferContext = "CampaignTransfer"
 
-// countTicks advances the node's own time. Other events than Tick move a clock by an unknown number of ticks, so the rules
-// about time give the node the benefit of the doubt then. A leader also gets a new timeout for each hand-over.
+// countTicks updates the node's tick count. If an event other than Tick moves the node's clock, the number of ticks is
+// unknown. countTicks then ends the lease and resets the CheckQuorum timer, so that no rule about time can blame the
+// node wrongly. A leadership transfer also resets that timer.
 func (s *step) countTicks(e core.Event) {
 	passed := s.actual.Clock() - s.clock
 	s.clock += passed
@@ -30,8 +31,8 @@ func (s *step) countTicks(e core.Event) {
 	}
 }
 
-// heardTerm returns the node's term before the step, or that of the input if it is later. A pre-vote and its grant carry a
-// term that has not begun, so they do not count.
+// heardTerm returns the higher of the node's term before the step and the term of the input. It ignores pre-vote
+// requests and granted pre-votes, which carry a term that has not begun.
 func (s *step) heardTerm() core.Term {
 	if s.received(raftpb.MsgPreVote) || s.received(raftpb.MsgPreVoteResp) && !s.input.GetReject() {
 		return s.before.Term
@@ -39,7 +40,8 @@ func (s *step) heardTerm() core.Term {
 	return max(s.before.Term, core.Term(s.input.GetTerm()))
 }
 
-// mayIgnoreCandidate reports whether the input is a request for a vote that a lease can make the node ignore.
+// mayIgnoreCandidate reports whether the input is a vote or pre-vote request that the node may ignore, because it knows
+// a leader and CheckQuorum is on.
 func (s *step) mayIgnoreCandidate() bool {
 	if !s.received(raftpb.MsgVote) && !s.received(raftpb.MsgPreVote) {
 		return false
@@ -49,7 +51,8 @@ func (s *step) mayIgnoreCandidate() bool {
 	return hasLease && !isTransfer && core.Term(s.input.GetTerm()) > s.before.Term
 }
 
-// checkLease checks that a node that helps a candidate is not bound to its leader.
+// checkLease is called when a node adopts a higher term or grants a pre-vote. It reports a violation if the node did so
+// for a candidate while its leader's lease was still running.
 func (s *step) checkLease() {
 	if s.mayIgnoreCandidate() && (s.before.Role == core.Leader || s.ticks < s.leaseEnd) {
 		s.report(leaderLease, "{node} heeds a {message} of term {term} from {sender}, though the lease of {leader} for term {current} has not run out.",
@@ -57,14 +60,16 @@ func (s *step) checkLease() {
 	}
 }
 
-// checkForgetting checks the effect of a ForgetLeader event. The leader's reads may rely on the node's loyalty.
+// checkForgetting checks a ForgetLeader event. With lease-based reads, a node must not forget its leader before the
+// lease ends, because the leader relies on it not to vote for another node.
 func (s *step) checkForgetting() {
 	if s.actual.Options().LeaseReads && s.state.Leader != s.before.Leader && s.ticks < s.leaseEnd {
 		s.report(leaderLease, "{node} forgets {leader}, whose lease for term {term} has not run out.", s.before.Leader, s.before.Term)
 	}
 }
 
-// checkHeardTerm checks that the node gave way to the term of the input, if it had to.
+// checkHeardTerm checks that the node adopted the input's term if it had to, and that a candidate stepped down for a
+// current leader.
 func (s *step) checkHeardTerm() {
 	m := s.input
 	behind := max(s.before.Term, s.state.Term) < s.heardTerm() && !s.mayIgnoreCandidate()
@@ -134,7 +139,7 @@ func (s *step) checkCandidacy(before, after core.State) {
 	}
 }
 
-// checkWin checks the votes of a new leader, which then knows nothing about its followers.
+// checkWin checks that a new leader has a majority of the votes, and resets what it knows about its followers.
 func (s *step) checkWin(before core.State, term core.Term) {
 	granted := s.votes
 	if s.stored.saved.Vote == (core.Vote{Term: term, Node: s.id}) {
@@ -151,7 +156,8 @@ func (s *step) checkWin(before core.State, term core.Term) {
 	s.silenceCountsFrom, s.ledBefore, s.highestLed = s.ticks, term <= s.highestLed, max(term, s.highestLed)
 }
 
-// checkVoteRequest checks a request for a vote or a pre-vote. An event with many ticks can hold several campaigns.
+// checkVoteRequest checks a request for a vote or a pre-vote. It accepts a range of terms, because a node can campaign
+// several times in an event with many ticks.
 func (s *step) checkVoteRequest(m *raftpb.Message) {
 	term, to, highest := core.Term(m.GetTerm()), core.NodeID(m.GetTo()), s.state.Term
 	if m.GetType() == raftpb.MsgPreVote {
@@ -188,8 +194,8 @@ func (s *step) checkVote(m *raftpb.Message, request raftpb.MessageType, what say
 	}
 }
 
-// checkStepDown checks that a leader may go on leading. The library looks back once in each election timeout, so a majority
-// can be silent for two.
+// checkStepDown checks that a leader may go on leading. raft checks for a quorum only once per election timeout, so a
+// leader can last for two timeouts without hearing from a majority.
 func (s *step) checkStepDown() {
 	if s.state.Role != core.Leader {
 		return

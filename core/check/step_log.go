@@ -8,15 +8,16 @@ import (
 	"glassraft/core/say"
 )
 
-// This file checks the changes to a node's log. It works out the log that the step should leave, and compares that with the
-// one that raft holds: its unsaved snapshot and entries, on top of what has reached the disk. So it also notices if raft
-// takes something for durable that is not.
+// This file checks the changes to a node's log. It computes the log that the node should have after the step, and
+// compares it with raft's actual log. The actual log is taken to be raft's unsaved snapshot and entries on top of what
+// has really reached the disk. So the comparison also fails if raft treats an entry as saved too early.
 
 func entryID(e *raftpb.Entry) core.LogID {
 	return core.LogID{Term: core.Term(e.GetTerm()), Index: core.Index(e.GetIndex())}
 }
 
-// previousID returns the entry before those of an append, or the last entry of a candidate.
+// previousID returns a message's LogTerm and Index. In a MsgApp they identify the entry before the new ones, and in a
+// vote request the candidate's last entry.
 func previousID(m *raftpb.Message) core.LogID {
 	return core.LogID{Term: core.Term(m.GetLogTerm()), Index: core.Index(m.GetIndex())}
 }
@@ -29,7 +30,7 @@ func lastCovered(snapshot *raftpb.Snapshot) core.LogID {
 	return core.LogID{Term: core.Term(meta.GetTerm()), Index: core.Index(meta.GetIndex())}
 }
 
-// idAt returns the entry at an index. Its term is 0 if the log has none there, or only a later snapshot covers it.
+// idAt returns the ID of the entry at an index. Its Term is 0 if diskModel.term doesn't find the entry.
 func (d *diskModel) idAt(index core.Index) core.LogID {
 	term, _ := d.term(index)
 	return core.LogID{Term: term, Index: index}
@@ -37,7 +38,7 @@ func (d *diskModel) idAt(index core.Index) core.LogID {
 
 func (d *diskModel) lastID() core.LogID { return d.idAt(d.last) }
 
-// matches reports whether the log has this entry. Every log has the empty one that comes before index 1.
+// matches reports whether the log has this entry. The zero LogID, which precedes index 1, matches every log.
 func (d *diskModel) matches(id core.LogID) bool {
 	return d.idAt(id.Index) == id && (id.Term != 0 || id.Index == 0)
 }
@@ -51,7 +52,7 @@ func (d *diskModel) overwrite(entries []*raftpb.Entry) {
 	}
 }
 
-// actualLog is the log that raft holds.
+// actualLog is the log that raft really has, as opposed to the expected one in knowledge.log.
 type actualLog struct {
 	base    diskModel // the disk, or an unsaved snapshot; must not be modified
 	unsaved []*raftpb.Entry
@@ -87,8 +88,8 @@ func (h *actualLog) idAt(index core.Index) core.LogID {
 	return core.LogID{Index: index}
 }
 
-// difference returns an index at which the log differs from another; 0 if there is none. It compares the ends of the logs,
-// the last saved entry, and both ends of each term from the index from on.
+// difference returns an index at which the two logs differ, or 0 if it finds none. It doesn't compare every entry, only
+// the last indexes, the last saved entry, and the first and last entry of each termRun that ends at or after from.
 func (h *actualLog) difference(log *diskModel, from core.Index) core.Index {
 	if h.last() != log.last {
 		return min(h.last(), log.last) + 1
@@ -152,7 +153,8 @@ func describeSlot(id core.LogID) string {
 	return say.Fill("entry {entry}", describeID(id))
 }
 
-// followAppend applies an append to the model if the node changed its log. It returns the rule that any other change breaks.
+// followAppend applies a MsgApp to the expected log, provided that the actual log changed. It returns the rule that is
+// broken if the two logs still differ afterwards.
 func (s *step) followAppend(changed bool) Property {
 	last, entries := previousID(s.input), s.input.GetEntries()
 	if !s.log.matches(last) {
@@ -172,7 +174,7 @@ func (s *step) followAppend(changed bool) Property {
 	return conflictOnlyCut
 }
 
-// followSnapshot applies a snapshot to the model if the node took it.
+// followSnapshot applies a MsgSnap to the expected log, if the node accepted the snapshot.
 func (s *step) followSnapshot(taken bool) {
 	id := snapshotID(s.input)
 	if taken {
@@ -191,7 +193,7 @@ func (s *step) followSnapshot(taken bool) {
 	}
 }
 
-// followLeaderAppend adds a leader's new entries to the model, with the term that they should have.
+// followLeaderAppend adds a leader's new entries to the expected log, with the term that they should have.
 func (s *step) followLeaderAppend(actual *actualLog) {
 	for index := max(s.log.last+1, actual.firstUnsaved()); index <= actual.last(); index++ {
 		s.log.appendEntry(index, s.ledTerm)

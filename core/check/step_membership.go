@@ -14,9 +14,10 @@ import (
 	"glassraft/core/say"
 )
 
-// This file has the configurations and quorums by which steps are judged, and checks membership changes.
+// This file has the checker's own implementation of configurations and quorums, and checks membership changes.
 
-// configuration is a core.Membership that can be compared and copied.
+// configuration is a core.Membership in the form of bit sets, so that it can be compared with == and copied by
+// assignment.
 type configuration struct {
 	voters                 membership.Voters
 	learners, learnersNext nodeset.Set
@@ -63,7 +64,7 @@ func (c configuration) allVotersText() string {
 
 // with returns the configuration after a change. It must not use the library's package confchange, whose results it checks.
 func (c configuration) with(change core.ConfChange) configuration {
-	operations, _ := membership.Parse(change.Changes) // core.ConfChangeOf has written them
+	operations, _ := membership.Parse(change.Changes) // cannot fail, because core.ConfChangeOf produced the text
 	if len(operations) == 0 && change.Transition == core.TransitionAuto {
 		voters := membership.Voters{Incoming: c.voters.Incoming}
 		return configuration{voters: voters, learners: c.learners | c.learnersNext}
@@ -91,7 +92,7 @@ func (c configuration) with(change core.ConfChange) configuration {
 	return c
 }
 
-// supporters returns the other nodes that match a predicate, and the node itself if self is true.
+// supporters returns the peers for which supports is true, plus the node itself if self is true.
 func (s *step) supporters(self bool, supports func(peer) bool) (set nodeset.Set) {
 	for i, p := range s.peers {
 		if id := core.NodeID(i); id == s.id && self || id != s.id && supports(p) {

@@ -10,17 +10,18 @@ import (
 	"glassraft/core/internal/hooks"
 )
 
-// This file checks reads through ReadIndex. A follower confirms a heartbeat by returning its context. The context is taken as
-// opaque: it proves that the follower answered after the first heartbeat that carried it, and no more.
+// This file checks reads through ReadIndex. A follower confirms the leader by echoing a heartbeat's context. The
+// checker doesn't interpret the context. An echo proves only that the follower responded after the first heartbeat with
+// that context was sent.
 
-// waitingRead is a read that reached a leader, and that it has not answered.
+// waitingRead is a read that a leader has received but not answered.
 type waitingRead struct {
-	event  int        // when the read first arrived
+	event  int        // the event in which the read first arrived
 	commit core.Index // the leader's commit index at that time
-	copies int        // the network may deliver a forwarded read more than once
+	copies int        // unanswered copies; the network may deliver a forwarded read more than once
 }
 
-// readID returns the read that the entries of a MsgReadIndex or of its response name.
+// readID returns the handle of the read, given the entries of a MsgReadIndex or MsgReadIndexResp.
 func readID(entries []*raftpb.Entry) core.HandleID {
 	m := core.Message{Raft: &raftpb.Message{Type: raftpb.MsgReadIndex.Enum(), Entries: entries}}
 	id, _ := m.ReadOf()
@@ -53,8 +54,9 @@ func (s *step) recordRead() {
 	s.reads[id] = read
 }
 
-// checkReadsAreKept checks that no read disappears in the step. A client's retry would hide that from the check of recovery. Counting is
-// enough, because checkRead reports an answer to a read that isn't pending.
+// checkReadsAreKept checks that raft doesn't silently drop a read during the step. The liveness checks in package
+// recovery would miss that, because the client retries. Comparing counts is enough, because checkRead reports any
+// answer to a read that isn't pending.
 func (s *step) checkReadsAreKept() {
 	due, kept, held := s.readsIn, s.readsOut, hooks.WaitingReads(s.actual)
 	if s.before.Role == core.Leader && s.state.Role == core.Leader && s.state.Term == s.before.Term {
@@ -73,7 +75,8 @@ func (s *step) checkConfirmation(m *raftpb.Message) {
 	}
 }
 
-// checkRead checks the decision that a read may be served once index is applied. entries name the read.
+// checkRead checks raft's decision that a read may be served once index is applied. entries identify the read (see
+// readID).
 func (s *step) checkRead(entries []*raftpb.Entry, index core.Index) {
 	s.readsOut++
 	id := readID(entries)
@@ -99,7 +102,8 @@ func (s *step) checkRead(entries []*raftpb.Entry, index core.Index) {
 	case index < read.commit || index > s.state.Commit:
 		s.report(readIndex, "{node} answers read {read} with index {index}; its commit index was {before} when the read arrived, and is {after}.", id, index, read.commit, s.state.Commit)
 	case s.inAnyConfig(configuration.hasSingleVoter):
-		// The library answers at once. docs/library-faults.md has the two stale reads that follow from this.
+		// With a single voter, raft skips both conditions below. docs/library-faults.md describes the two kinds of
+		// stale read that this allows.
 	case s.log.idAt(index).Term != s.ledTerm:
 		s.report(readIndex, "{node} answers read {read} with index {index}, which comes before the first entry of its term {term}.", id, index, s.ledTerm)
 	case s.actual.Options().LeaseReads || s.ledBefore: // a node that leads a term twice cannot tell old confirmations from new ones

@@ -7,9 +7,10 @@ import (
 	"glassraft/core"
 )
 
-// This file checks what raft asks its driver to write and to apply, and that promises wait for the disk.
+// This file checks what raft asks its driver to write and to apply, and that votes and acknowledgements are sent only
+// after the data behind them is on disk.
 
-// checkReady checks a Ready, which is the first thing that happens in its step.
+// checkReady checks a Ready. Taking the Ready is the first thing that happens in its step, so it must match s.before.
 func (s *step) checkReady(rd *raft.Ready) {
 	s.readsIn, s.readsOut = s.readsIn+s.checkedUnsent.reads, s.readsOut+len(rd.ReadStates)
 	s.checkedUnsent = unsentCounts{}
@@ -43,8 +44,9 @@ func (s *step) checkReady(rd *raft.Ready) {
 	}
 }
 
-// checkPromiseIsDurable checks a message that leaves the node. A later term on disk releases the node from a promise: it will
-// never vote in the earlier term again, and only a leader that was elected without the entries can have replaced them.
+// checkPromiseIsDurable checks that a node sends a vote or an acknowledgement only once its disk backs it up. The
+// message is also allowed if the disk already has a later term. The node can then never vote in the earlier term again.
+// And if the acknowledged entries have been overwritten, it was by a leader that was elected without them.
 func (s *step) checkPromiseIsDurable(m *raftpb.Message) {
 	term, to, saved, disk := core.Term(m.GetTerm()), core.NodeID(m.GetTo()), s.stored.saved.Vote, &s.stored.disk
 	if m.GetReject() || saved.Term > term {

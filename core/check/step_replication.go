@@ -41,14 +41,15 @@ func (s *step) checkLeaderMessage(m *raftpb.Message) {
 	}
 }
 
-// checkSentEntry checks that a message names the entry that the leader has at an index.
+// checkSentEntry checks that sent, an entry that m carries or refers to, is the entry at index in the leader's log.
 func (s *step) checkSentEntry(m *raftpb.Message, sent core.LogID, index core.Index) {
 	if sent.Index != index || !s.log.matches(sent) {
 		s.report(honestLeader, "{node} sends {receiver} a {message} that names entry {entry}, where its log has {held}.", core.NodeID(m.GetTo()), m.GetType(), sent, describeSlot(s.log.idAt(index)))
 	}
 }
 
-// checkAcknowledgement checks a follower's claim that its log matches the leader's. Every leader has the committed entries.
+// checkAcknowledgement checks a follower's claim that its log matches the leader's up to an index. The follower may
+// always claim this up to its own commit index, because every leader has the committed entries.
 func (s *step) checkAcknowledgement(m *raftpb.Message) {
 	known := s.before.Commit
 	if m.GetTo() == s.input.GetFrom() {
@@ -62,7 +63,7 @@ func (s *step) checkAcknowledgement(m *raftpb.Message) {
 	}
 }
 
-// checkCommit checks a rise of the commit index.
+// checkCommit checks an increase of the commit index.
 func (s *step) checkCommit(before, after core.State) {
 	switch {
 	case after.Commit <= before.Commit:
@@ -95,7 +96,7 @@ func (s *step) checkFollowerCommit(index core.Index) {
 		s.report(followerCommit, "{node} commits index {index} as a {role}, though no leader of its term has told it to.", index, s.state.Role)
 	case index > told:
 		s.report(followerCommit, "{node} commits index {index}, though the leader's {message} commits only index {commit}.", index, s.input.GetType(), told)
-	case index > s.matchedUpTo && !s.received(raftpb.MsgHeartbeat): // for a heartbeat, the leader has to know that the logs match
+	case index > s.matchedUpTo && !s.received(raftpb.MsgHeartbeat): // commitWithinMatch checks heartbeats at the sender
 		s.report(followerCommit, "{node} commits index {index}, though the leader's {message} shows only that their logs match up to index {matched}.", index, s.input.GetType(), s.matchedUpTo)
 	}
 }

@@ -7,26 +7,26 @@ import (
 	"glassraft/fsm"
 )
 
-// Judge doesn't search a key's whole history each time. Once it has an order that explains the answers, it fixes the
-// beginning of that order, and keeps only the value after it and the remaining operations. An order of those, from
-// that value, continues the fixed one, because an operation that returns later may come after all that are fixed.
+// Judge doesn't search a key's whole history each time. Once it has found an order that explains the answers, it
+// freezes the beginning of that order. It keeps only a window: the key's value after the frozen operations, and the
+// operations that are not frozen. Any valid order of the window, starting from that value, extends the frozen order.
+// This respects real time, because an operation that returns later is allowed to come after all the frozen ones.
 //
-// So a window can prove that a history is linearizable, but never that it isn't, because another beginning might do.
-// If no order of the window explains the answers, Judge searches the whole history of the key.
+// So a window can prove that a history is linearizable. It can never prove the opposite, because a different beginning
+// might have worked. If no order of the window explains the answers, Judge searches the key's whole history.
 
-// windowOperationsMin is the number of latest operations whose order stays open, so that a read can still tell in which
-// order some concurrent writes took effect. It affects only the speed.
+// windowOperationsMin is the minimum number of recent operations that stay unfrozen, because a later read may reveal
+// the order in which concurrent writes took effect. It affects only the speed.
 const windowOperationsMin = 12
 
-// window is the part of a key's history whose order is still open. The zero value is the history of a new key. Clones
-// of a checker share recent, so it is never modified.
+// window is the part of a key's history whose order is not frozen. The zero value is the history of a new key. Clones
+// of a Checker share the recent slice, so it must not be modified.
 type window struct {
-	value   registerValue // after the operations whose order is fixed
+	value   registerValue // the value after the frozen operations
 	recent  []uint64      // the other operations, as ascending indexes in callHistory.operations
 	partial bool          // true if recent lacks some of the key's operations
 }
 
-// contains reports whether the operation with an index is in the window.
 func (w window) contains(at uint64) bool {
 	_, found := slices.BinarySearch(w.recent, at)
 	return found
@@ -45,13 +45,14 @@ func (w window) search(h *callHistory) (rest window, ok, decided bool) {
 	return rest, ok, decided
 }
 
-// shrink returns the window without its old operations: it fixes the order of those that took effect, and assumes
-// that those in doubt never will. requests are the attempts after mergeRetries, and order explains their answers.
+// shrink returns the window without its old operations. It freezes the old operations that took effect, and assumes
+// that the old ones in doubt never will. attempts are all the operations in the window, requests are the same after
+// mergeRetries, and order is the order that the search found.
 func (w window) shrink(attempts, requests []keyOperation, order []*keyOperation) window {
 	keep := windowOperationsMin
 	for _, a := range attempts {
 		if a.outcome == core.Pending {
-			keep += 2 // the more operations overlap, the later their order shows
+			keep += 2 // with more concurrency, it takes longer for answers to reveal the order
 		}
 	}
 	if len(attempts) <= keep {
