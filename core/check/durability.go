@@ -15,10 +15,10 @@ import (
 // and snapshots preserve it too: a crash leaves the disk as it is, and a snapshot that covers the entry counts as a
 // copy of it.
 //
-// So the disks are checked only when one of them loses entries, because a leader overwrites them, the log is compacted,
-// or the disk is wiped or restored from a backup. With CheckSteps, they are also checked when a snapshot replaces a
-// log, and when the voters change, which can reveal an earlier loss. By Log Matching, it is enough to look for the last
-// committed entry.
+// So the disks are checked only when one of them loses entries. That happens when a leader overwrites entries, when the
+// log is compacted, and when a disk is wiped or restored from a backup. With CheckSteps, the disks are also checked
+// when a snapshot replaces a log, and when the voters change, which can reveal an earlier loss. By Log Matching, it is
+// enough to look for the last committed entry.
 
 // appliedConfig is the newest configuration that any node has applied, or that
 // force-new-cluster created since then.

@@ -78,7 +78,7 @@ func countInDoubt(operations []keyOperation) int {
 }
 
 // firstViolation returns the violation for the first answer that no order explains. A binary search finds that answer,
-// because once a prefix of the history is not linearizable, no longer prefix is either.
+// because if no order explains the answers up to some time, no order explains them up to a later time either.
 func firstViolation(operations []keyOperation, stepsMax int) Violation {
 	var answered []*keyOperation
 	for i := range operations {

@@ -103,7 +103,7 @@ func newRegisterFrom(initial registerValue, keyOps []keyOperation, until int64, 
 			r.sawDelete = r.sawDelete || a.command.Verb == fsm.Delete
 		}
 	}
-	r.sawTooLong = r.sawTooLong && r.lengthMax > fsm.ValueBytesMax // otherwise the error was for a stale sequence number
+	r.sawTooLong = r.sawTooLong && r.lengthMax > fsm.ValueBytesMax // otherwise the error came from fsm.Sessions
 	slices.Sort(r.observed)
 	return r
 }
@@ -238,7 +238,7 @@ func (r *register) apply(v registerValue, input, output any) (bool, registerValu
 		}
 		r.wildcardAnswer = answer
 		return true, next
-	case recorded.Status == fsm.StatusError: // the command failed, or its sequence number was stale
+	case recorded.Status == fsm.StatusError: // the command failed, or fsm.Sessions rejected the request
 		v.unread = false
 		return answer.Status == fsm.StatusError || a.session != sessionKey{}, v
 	case v.unobserved && (a.command.Verb == fsm.Get || a.command.Verb == fsm.CAS):

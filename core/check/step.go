@@ -17,7 +17,7 @@ import (
 // From these, the checker works out the node's log, its configuration, and which peers have voted, acknowledged entries
 // or answered heartbeats.
 //
-// The checker reads from raft only what raft decided: term, vote, role, commit index, unsaved entries, unsent messages,
+// The checker reads from raft only what raft decided, such as its core.State, its unsaved entries, its unsent messages,
 // each Ready, and the number of waiting reads. It doesn't use raft's progress trackers, quorum code or log comparisons,
 // because those are under test.
 //
@@ -44,8 +44,8 @@ type knowledge struct {
 
 	clock             core.Time
 	ticks             int // number of ticks since the start
-	leaseEnd          int // the tick at which the leader's lease ends; until then, the node should support no candidate
-	silenceCountsFrom int // the tick at which the leader's CheckQuorum timer was last reset
+	leaseEnd          int // the tick at which the lease of the node's leader ends; see checkLease
+	silenceCountsFrom int // the tick from which checkStepDown measures how long the followers have been silent
 
 	lastRequest core.HandleID // the last request that recordRead has seen
 	reads       map[core.HandleID]waitingRead
@@ -62,7 +62,7 @@ type knowledge struct {
 // peer is what a leader has heard from another node in its term.
 type peer struct {
 	acknowledged   core.Index
-	confirmedEvent int // the event in which the newest heartbeat context that the peer has echoed was first sent
+	confirmedEvent int // the value in knowledge.heartbeats of the newest context that the peer has echoed
 	heardTick      int // the tick of the peer's latest response
 }
 

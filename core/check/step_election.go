@@ -14,8 +14,8 @@ import (
 const transferContext = "CampaignTransfer"
 
 // countTicks updates the node's tick count. If an event other than Tick moves the node's clock, the number of ticks is
-// unknown. countTicks then ends the lease and resets the CheckQuorum timer, so that no rule about time can blame the
-// node wrongly. A leadership transfer also resets that timer.
+// unknown. countTicks then treats the lease as ended and resets silenceCountsFrom, so that no rule about time can blame
+// the node wrongly. A leadership transfer also resets silenceCountsFrom, because it gives the leader a new timeout.
 func (s *step) countTicks(e core.Event) {
 	passed := s.actual.Clock() - s.clock
 	s.clock += passed

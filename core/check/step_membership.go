@@ -14,7 +14,7 @@ import (
 	"glassraft/core/say"
 )
 
-// This file has the checker's own implementation of configurations and quorums, and checks membership changes.
+// This file has the checker's own model of a configuration, and checks membership changes.
 
 // configuration is a core.Membership in the form of bit sets, so that it can be compared with == and copied by
 // assignment.

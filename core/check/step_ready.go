@@ -44,9 +44,10 @@ func (s *step) checkReady(rd *raft.Ready) {
 	}
 }
 
-// checkPromiseIsDurable checks that a node sends a vote or an acknowledgement only once its disk backs it up. The
-// message is also allowed if the disk already has a later term. The node can then never vote in the earlier term again.
-// And if the acknowledged entries have been overwritten, it was by a leader that was elected without them.
+// checkPromiseIsDurable checks that a node sends a vote or an acknowledgement only after the vote or the entries are on
+// its disk. It also allows the message if the disk already has a later term. That is safe because the node will never
+// vote in the earlier term again, and because only a leader that was elected without the entries can have overwritten
+// them.
 func (s *step) checkPromiseIsDurable(m *raftpb.Message) {
 	term, to, saved, disk := core.Term(m.GetTerm()), core.NodeID(m.GetTo()), s.stored.saved.Vote, &s.stored.disk
 	if m.GetReject() || saved.Term > term {
