@@ -20,7 +20,7 @@ type allowance struct {
 	example script.Action // one of its moves: that of S1, or one without a message
 
 	nodes           []core.NodeID // the nodes that can be the first argument; nil if the pattern is a plain command
-	onlyLeads       bool          // the node must consider itself the leader
+	leaderOnly      bool          // the node must consider itself the leader
 	verb, arguments string        // what precedes and follows the node
 
 	types []raftpb.MessageType // nil means all
@@ -55,7 +55,7 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 		return a, err
 	}
 	first, arguments, _ := strings.Cut(rest, " ")
-	a.arguments, a.onlyLeads = arguments, first == "leader"
+	a.arguments, a.leaderOnly = arguments, first == "leader"
 	if list, is := strings.CutPrefix(first, "("); is {
 		for _, word := range strings.Split(strings.TrimSuffix(list, ")"), ",") {
 			id, ok := parseNode(word)
@@ -64,7 +64,7 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 			}
 			a.nodes = append(a.nodes, id)
 		}
-	} else if first == "any" || a.onlyLeads {
+	} else if first == "any" || a.leaderOnly {
 		for id := range core.NodeID(core.NodesMax) {
 			a.nodes = append(a.nodes, id+1)
 		}
@@ -120,14 +120,14 @@ func (a *allowance) command(id core.NodeID, compactable core.Index) string {
 	return strings.TrimSpace(fmt.Sprintf("%s %d %s", a.verb, uint64(id), a.arguments))
 }
 
-func (a *allowance) fits(m *core.Message) bool {
+func (a *allowance) matchesMessage(m *core.Message) bool {
 	onLink := func(l core.LinkID) bool { return (l.From == 0 || l.From == m.From()) && (l.To == 0 || l.To == m.To()) }
 	fitsType := a.types == nil || slices.Contains(a.types, m.Raft.GetType())
 	return fitsType && (a.links == nil || slices.ContainsFunc(a.links, onLink))
 }
 
-// allows reports whether the challenge leaves a step of a node's driver, such as process-ready, to the player.
-func (c *Challenge) allows(kind core.EventKind, id core.NodeID) bool {
+// isManualStep reports whether the challenge leaves a step of a node's driver, such as process-ready, to the player.
+func (c *Challenge) isManualStep(kind core.EventKind, id core.NodeID) bool {
 	for i := range c.allowances {
 		a := &c.allowances[i]
 		do, is := a.example.(script.Do)

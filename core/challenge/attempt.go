@@ -63,7 +63,7 @@ func (c *Challenge) Start(run Run) (*Attempt, error) {
 	if c.Quiz != nil {
 		return &Attempt{Challenge: c, Goals: c.quizGoals()}, nil
 	}
-	for _, e := range c.start {
+	for _, e := range c.setup {
 		if _, err := run.Do(e); err != nil {
 			return nil, err
 		}
@@ -116,7 +116,7 @@ func (a *Attempt) Play(run Run, text string) (*Attempt, error) {
 	i := slices.IndexFunc(moves, func(m Move) bool { return m.Text == text })
 	if i < 0 {
 		// Translators: {impossible} is "not a possible move".
-		return nil, say.Error("{move} is {impossible}: {reason}", strconv.Quote(english.Clip(text, 60)), ErrNotAllowed, a.describeChoice(moves))
+		return nil, say.Error("{move} is {impossible}: {reason}", strconv.Quote(english.Clip(text, 60)), ErrNotAllowed, a.describePossibleMoves(moves))
 	}
 	return a.Make(run, moves[i])
 }
@@ -160,8 +160,8 @@ func (a *Attempt) Make(run Run, m Move) (*Attempt, error) {
 	return next, nil
 }
 
-// describeChoice lists the possible moves, or says why no move is possible.
-func (a *Attempt) describeChoice(moves []Move) say.Text {
+// describePossibleMoves lists the possible moves, or says why no move is possible.
+func (a *Attempt) describePossibleMoves(moves []Move) say.Text {
 	switch a.Verdict() {
 	case Solved:
 		return "the challenge is solved already"

@@ -43,7 +43,7 @@ type Challenge struct {
 	Quiz *script.BeANode
 
 	file       *script.File
-	start      []core.Event
+	setup      []core.Event
 	allowances []allowance
 	definition *Definition
 }
@@ -82,7 +82,7 @@ func build(f *script.File, watch func(*history.History) error) (*Challenge, erro
 	given := map[string]bool{}
 	for _, command := range f.Commands {
 		verb := strings.Fields(command.Action.String())[0]
-		err := c.add(command.Action)
+		err := c.addCommand(command.Action)
 		if given[verb] && slices.Contains(singleVerbs, verb) {
 			err = errors.New("a challenge can have only one such line; remove one of them")
 		}
@@ -103,10 +103,10 @@ func build(f *script.File, watch func(*history.History) error) (*Challenge, erro
 	case len(c.Allowed) == 0:
 		return nil, errors.New("the challenge allows no moves; add a line for each kind of move, such as: allow deliver any")
 	case c.Reasons == nil:
-		c.Reasons = usualReasons
+		c.Reasons = defaultReasons
 	}
 	c.Title = cmp.Or(c.Title, c.Task)
-	if err := c.findStart(watch); err != nil {
+	if err := c.runSetup(watch); err != nil {
 		return nil, err
 	}
 	return c, nil
@@ -115,8 +115,8 @@ func build(f *script.File, watch func(*history.History) error) (*Challenge, erro
 // singleVerbs are the verbs that may occur only once in a challenge.
 var singleVerbs = []string{"challenge", "be-a-node", "budget", "impossible", "teaches", "solution", "result"}
 
-// usualReasons are for a challenge that lists none.
-var usualReasons = []script.Choice{
+// defaultReasons are for a challenge that lists none.
+var defaultReasons = []script.Choice{
 	// Translators: {reason} in "Impossible, because {reason}".
 	{Text: say.Text("a term has at most one leader.")},
 	// Translators: {reason} in "Impossible, because {reason}".
@@ -125,8 +125,8 @@ var usualReasons = []script.Choice{
 	{Text: say.Text("a committed entry is in the log of every later leader.")},
 }
 
-// add takes over what a command says about the challenge.
-func (c *Challenge) add(action script.Action) error {
+// addCommand takes over what a command says about the challenge.
+func (c *Challenge) addCommand(action script.Action) error {
 	switch a := action.(type) {
 	case script.Title:
 		c.Title = a.Text
@@ -179,8 +179,8 @@ func (c *Challenge) add(action script.Action) error {
 	return nil
 }
 
-// findStart runs the script, and keeps its events.
-func (c *Challenge) findStart(watch func(*history.History) error) error {
+// runSetup runs the script, and keeps its events.
+func (c *Challenge) runSetup(watch func(*history.History) error) error {
 	r, err := script.NewRunner(c.file)
 	if err != nil {
 		return err
@@ -200,7 +200,7 @@ func (c *Challenge) findStart(watch func(*history.History) error) error {
 	if r.Stopped() == nil && len(r.History().Cluster().Nodes()) == 0 {
 		return errors.New("the challenge has no nodes; begin its setup with a line such as: add-nodes 3 voters=(1,2,3)")
 	}
-	c.start = r.History().Events()
+	c.setup = r.History().Events()
 	return r.Stopped()
 }
 

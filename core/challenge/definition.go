@@ -18,13 +18,13 @@ import (
 type Definition struct {
 	Title string // the task, if the script has no title
 
-	titleWords string
-	parts      [len(partNames)]string
+	normalizedTitle string
+	parts           [len(partNames)]string
 }
 
 const (
 	partConfig = iota
-	partStart
+	partSetup
 	partGoals
 	partAllowed
 	partBudget
@@ -58,12 +58,12 @@ func DefinitionOf(f *script.File) *Definition {
 				}
 			}
 		default:
-			add(partStart, a.String())
+			add(partSetup, a.String())
 		}
 	}
 	d := &Definition{Title: cmp.Or(title, task)}
 	separates := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
-	d.titleWords = strings.Join(strings.FieldsFunc(strings.ToLower(d.Title), separates), " ")
+	d.normalizedTitle = strings.Join(strings.FieldsFunc(strings.ToLower(d.Title), separates), " ")
 	for i := range lines {
 		d.parts[i] = strings.Join(lines[i], "\n")
 	}
@@ -75,7 +75,9 @@ func DefinitionOf(f *script.File) *Definition {
 func (d *Definition) SameAs(other *Definition) bool { return d.parts == other.parts }
 
 // HasTitleOf reports whether two titles differ at most in case and punctuation.
-func (d *Definition) HasTitleOf(other *Definition) bool { return d.titleWords == other.titleWords }
+func (d *Definition) HasTitleOf(other *Definition) bool {
+	return d.normalizedTitle == other.normalizedTitle
+}
 
 // Differences names what keeps two challenges from being the same, as in "its goals and its budget".
 func (d *Definition) Differences(other *Definition) string {

@@ -83,7 +83,7 @@ func (a *allowance) moves(c *core.Cluster) []Move {
 	}
 	var moves []Move
 	for _, n := range c.Nodes() {
-		if slices.Contains(a.nodes, n.ID()) && (!a.onlyLeads || n.IsLeader()) {
+		if slices.Contains(a.nodes, n.ID()) && (!a.leaderOnly || n.IsLeader()) {
 			moves = append(moves, a.commandMove(c, a.command(n.ID(), n.Compactable()), n.ID())...)
 		}
 	}
@@ -94,11 +94,11 @@ func (a *allowance) moves(c *core.Cluster) []Move {
 // that people can write moves, and so that moves keep their meaning when Again sends other messages.
 func (a *allowance) messageMoves(c *core.Cluster) []Move {
 	var moves []Move
-	places := map[core.LinkID]int{}
+	positions := map[core.LinkID]int{}
 	for _, m := range c.InFlight() {
 		link := core.LinkID{From: m.From(), To: m.To()}
-		places[link]++
-		if !a.fits(m) {
+		positions[link]++
+		if !a.matchesMessage(m) {
 			continue
 		}
 		e := messageVerbs[a.verb](m.ID)
@@ -106,8 +106,8 @@ func (a *allowance) messageMoves(c *core.Cluster) []Move {
 			continue
 		}
 		text := fmt.Sprintf("%s %d>%d", a.verb, uint64(link.From), uint64(link.To))
-		if places[link] > 1 {
-			text += fmt.Sprintf(":%d", places[link])
+		if positions[link] > 1 {
+			text += fmt.Sprintf(":%d", positions[link])
 		}
 		label, words := describeMessageMove(e.Kind(), m)
 		detail := distinguishingDetail(m, c.InFlight())

@@ -46,7 +46,7 @@ func (a *Attempt) Obstacles(run Run, node core.NodeID, message core.MsgID) (sent
 // not possible. The label is "" if the allowance is not about that message.
 func (a *allowance) obstacleAtMessage(c *core.Cluster, id core.MsgID) (label, reason say.Text) {
 	for _, m := range c.InFlight() {
-		if m.ID == id && a.fits(m) {
+		if m.ID == id && a.matchesMessage(m) {
 			label, _ = describeMessageMove(messageVerbs[a.verb](id).Kind(), m)
 			return cmp.Or(a.Label, label), say.Fill("{node} is frozen", m.To())
 		}
@@ -68,7 +68,7 @@ func (a *allowance) obstacleAtNode(c *core.Cluster, id core.NodeID) (label, reas
 // describeObstacle says what keeps a node from the allowance's move. isPossible has the conditions.
 func (a *allowance) describeObstacle(n *core.Node) say.Text {
 	id := n.ID()
-	needsLeader := a.onlyLeads || a.verb == "tick-heartbeat"
+	needsLeader := a.leaderOnly || a.verb == "tick-heartbeat"
 	needsDown := slices.Contains([]string{"restart", "wipe-disk", "restore-disk", "force-new-cluster"}, a.verb)
 	switch {
 	case needsDown && n.Up():

@@ -20,7 +20,7 @@ func (p performer) perform(action script.Action) error {
 	var err error
 	switch a := action.(type) {
 	case script.Do:
-		err = p.do(atOnce(a.Event))
+		err = p.do(withoutDelay(a.Event))
 	case script.TickTimeout:
 		options := p.cluster.Nodes()[a.Node-1].Options()
 		ticks := options.HeartbeatTick
@@ -36,11 +36,11 @@ func (p performer) perform(action script.Action) error {
 	if err != nil {
 		return err
 	}
-	return p.settle(func(e core.Event) bool { return !p.challenge.allows(e.Kind(), core.NodeOf(e)) })
+	return p.settle(func(e core.Event) bool { return !p.challenge.isManualStep(e.Kind(), core.NodeOf(e)) })
 }
 
-// atOnce keeps a thread's step from letting time pass.
-func atOnce(e core.Event) core.Event {
+// withoutDelay keeps a thread's step from letting time pass.
+func withoutDelay(e core.Event) core.Event {
 	switch e := e.(type) {
 	case core.AppendThread:
 		return core.AppendThread{Node: e.Node, Now: true}

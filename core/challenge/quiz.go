@@ -91,7 +91,7 @@ func (a *Attempt) playQuiz(text string) (*Attempt, error) {
 	i := slices.IndexFunc(moves, func(m Move) bool { return m.Text == text })
 	if i < 0 {
 		// Translators: {impossible} is "not a possible move".
-		return nil, say.Error("{move} is {impossible}: {reason}", strconv.Quote(english.Clip(text, 60)), ErrNotAllowed, a.describeChoice(moves))
+		return nil, say.Error("{move} is {impossible}: {reason}", strconv.Quote(english.Clip(text, 60)), ErrNotAllowed, a.describePossibleMoves(moves))
 	}
 	next.Last = moves[i]
 	if a.Case != nil && slices.Equal(next.Last.Answers, a.Case.rightAnswers()) {
@@ -99,7 +99,7 @@ func (a *Attempt) playQuiz(text string) (*Attempt, error) {
 	}
 	var err error
 	if a.Count < quiz.Rounds {
-		next.Case, err = drawCase(next.seed, quiz.Topics, a.Count)
+		next.Case, err = generateCase(next.seed, quiz.Topics, a.Count)
 	} else if next.Right >= quiz.Right {
 		next.Goals = Goals{{Reach: a.Goals[0].Reach, Decided: true, Move: next.Count}}
 	}

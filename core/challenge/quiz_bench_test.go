@@ -6,7 +6,7 @@ import "testing"
 func BenchmarkDrawQuiz(b *testing.B) {
 	for seed := uint64(0); b.Loop(); seed++ {
 		for round := range 12 {
-			if _, err := drawCase(seed, []string{"votes", "appends", "commits"}, round); err != nil {
+			if _, err := generateCase(seed, []string{"votes", "appends", "commits"}, round); err != nil {
 				b.Fatal(err)
 			}
 		}

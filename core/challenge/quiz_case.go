@@ -44,7 +44,7 @@ type Question struct {
 	Right   int    // the index of the choice that says what the library did
 	Why     string // the rule behind it, with the case's numbers
 
-	follows bool // the rule in Why gives the library's answer
+	ruleAgrees bool // the rule in Why gives the library's answer
 }
 
 func (c *Case) rightAnswers() []int {
@@ -95,9 +95,9 @@ func rule(answer int, why say.Text, values ...any) ruling {
 
 const choicesMax = 4
 
-// add adds a question. did is what the library did, and mistakes are what people answer instead, the most usual first. Negative
+// addQuestion adds a question. did is what the library did, and mistakes are what people answer instead, the most usual first. Negative
 // ones are left out. The choices are in ascending order, which gives nothing away.
-func (c *Case) add(text say.Text, label func(int) string, did int, r ruling, mistakes ...int) {
+func (c *Case) addQuestion(text say.Text, label func(int) string, did int, r ruling, mistakes ...int) {
 	values := []int{did}
 	for _, value := range mistakes {
 		if value >= 0 && len(values) < choicesMax && !slices.Contains(values, value) {
@@ -108,7 +108,7 @@ func (c *Case) add(text say.Text, label func(int) string, did int, r ruling, mis
 		values = append(values, did+1)
 	}
 	slices.Sort(values)
-	q := Question{Text: text, Right: slices.Index(values, did), Why: r.why, follows: r.answer == did}
+	q := Question{Text: text, Right: slices.Index(values, did), Why: r.why, ruleAgrees: r.answer == did}
 	for _, value := range values {
 		q.Choices = append(q.Choices, label(value))
 	}
@@ -124,7 +124,7 @@ func (c *Case) addDecision(text, agree, refuse say.Text, r ruling) {
 	if c.Reply != nil && !c.Reply.GetReject() {
 		did = yes
 	}
-	c.add(text, func(answer int) string { return [...]string{agree, refuse}[answer] }, did, r, yes, no)
+	c.addQuestion(text, func(answer int) string { return [...]string{agree, refuse}[answer] }, did, r, yes, no)
 }
 
 func (c *Case) from() core.NodeID { return core.NodeID(c.Message.GetFrom()) }
@@ -140,8 +140,8 @@ func (c *Case) name(id int) say.Text {
 	return core.NodeID(id).String()
 }
 
-// ask writes the case's texts and questions.
-func (c *Case) ask() {
+// fillTexts writes the case's texts and questions.
+func (c *Case) fillTexts() {
 	m, r := c.Message, &c.Before
 	var message string
 	switch m.GetType() {

@@ -42,8 +42,8 @@ var decks = map[string][]class{
 	},
 }
 
-// drawCase returns the case of a round, counted from 0. The topics take turns, and each deals from its shuffled deck.
-func drawCase(seed uint64, topics []string, round int) (*Case, error) {
+// generateCase returns the case of a round, counted from 0. The topics take turns, and each deals from its shuffled deck.
+func generateCase(seed uint64, topics []string, round int) (*Case, error) {
 	topic, turn := topics[round%len(topics)], round/len(topics)
 	deck := slices.Clone(decks[topic])
 	for i := range deck {
@@ -71,12 +71,12 @@ type walk struct {
 	wanted      []class
 	logMin      int // the shortest log that the receiver may have
 
-	cluster *core.Cluster
-	events  []core.Event
-	nodes   []Receiver      // by ID, from S1
-	queue   []*core.Message // the messages that have not had their turn yet
-	away    nodeset.Set     // the nodes that nothing reaches or leaves
-	deposed core.NodeID     // the leader before this one
+	cluster        *core.Cluster
+	events         []core.Event
+	nodes          []Receiver      // by ID, from S1
+	queue          []*core.Message // the messages that have not had their turn yet
+	isolated       nodeset.Set     // the nodes that nothing reaches or leaves
+	previousLeader core.NodeID     // the leader before this one
 
 	found *Case
 	err   error
@@ -110,7 +110,7 @@ func (w *walk) run() {
 	w.do(core.AddNodes{Count: len(voters), Voters: voters})
 	for range runTermsMax {
 		id := w.pickNode()
-		if id == w.deposed {
+		if id == w.previousLeader {
 			id = w.pickNode()
 		}
 		if w.elect(id) {
@@ -123,11 +123,11 @@ func (w *walk) run() {
 func (w *walk) elect(id core.NodeID) bool {
 	if w.nodes[id-1].Role != core.Leader {
 		absent := core.NodeID(w.pick(2 * len(w.nodes))) // half of these ids name no node
-		w.queue, w.away = nil, nodeset.Of(absent).Without(id)
-		w.act(id, core.Campaign{Node: id})
+		w.queue, w.isolated = nil, nodeset.Of(absent).Without(id)
+		w.stepAndSearch(id, core.Campaign{Node: id})
 		rival := w.pickNode()
 		if w.pick(4) == 0 && rival != id {
-			w.act(rival, core.Campaign{Node: rival})
+			w.stepAndSearch(rival, core.Campaign{Node: rival})
 		}
 		for len(w.queue) > 0 && w.nodes[id-1].Role != core.Leader {
 			w.deliverNext()
@@ -139,25 +139,25 @@ func (w *walk) elect(id core.NodeID) bool {
 // lead lets a leader take writes and send heartbeats, while other nodes come and go. Often its last writes stay uncommitted.
 func (w *walk) lead(id core.NodeID) {
 	for range 1 + w.pick(2) {
-		if w.pick(3) == 0 || w.deposed == 0 {
-			w.away = nodeset.Of(w.pickNode()).Without(id)
+		if w.pick(3) == 0 || w.previousLeader == 0 {
+			w.isolated = nodeset.Of(w.pickNode()).Without(id)
 		} else {
-			w.away = nodeset.Of(w.deposed).Without(id)
+			w.isolated = nodeset.Of(w.previousLeader).Without(id)
 		}
 		w.write(id, w.pick(5)-2)
 		if w.pick(2) == 0 {
-			w.act(id, core.Tick{Node: id, Count: w.cluster.Config().Options.HeartbeatTick})
+			w.stepAndSearch(id, core.Tick{Node: id, Count: w.cluster.Config().Options.HeartbeatTick})
 		}
 		w.deliver(w.pick(10 * len(w.nodes)))
 	}
 	if w.wanted[0] < appendStale { // more elections, while the logs differ
-		for _, other := range []core.NodeID{w.deposed, w.pickNode()} {
+		for _, other := range []core.NodeID{w.previousLeader, w.pickNode()} {
 			if other != 0 {
-				w.act(other, core.Campaign{Node: other})
+				w.stepAndSearch(other, core.Campaign{Node: other})
 			}
 		}
 	}
-	w.deposed = id
+	w.previousLeader = id
 	if w.pick(3) > 0 {
 		w.write(id, 1+w.pick(3))
 		w.deliver(w.pick(2) * w.pick(len(w.nodes)+1))
@@ -166,7 +166,7 @@ func (w *walk) lead(id core.NodeID) {
 
 func (w *walk) write(id core.NodeID, count int) {
 	for n := &w.nodes[id-1]; count > 0 && n.Role == core.Leader && len(n.Log) < caseLogMax-1; count-- {
-		w.act(id, core.Propose{Node: id, Request: fmt.Sprintf("set %c %d", 'x'+w.pick(3), 1+w.pick(9))})
+		w.stepAndSearch(id, core.Propose{Node: id, Request: fmt.Sprintf("set %c %d", 'x'+w.pick(3), 1+w.pick(9))})
 	}
 }
 
@@ -180,17 +180,17 @@ func (w *walk) deliver(count int) {
 func (w *walk) deliverNext() {
 	m := w.queue[0]
 	w.queue = w.queue[1:]
-	if w.away.Has(m.From()) || w.away.Has(m.To()) || w.pick(12) == 0 {
+	if w.isolated.Has(m.From()) || w.isolated.Has(m.To()) || w.pick(12) == 0 {
 		return
 	}
 	if w.pick(8) == 0 {
 		w.do(core.Duplicate{Msg: m.ID})
 	}
-	w.act(m.To(), core.Deliver{Msg: m.ID, Now: true})
+	w.stepAndSearch(m.To(), core.Deliver{Msg: m.ID, Now: true})
 }
 
-// act does an event at a node, and then looks for a case.
-func (w *walk) act(id core.NodeID, e core.Event) {
+// stepAndSearch does an event at a node, and then looks for a case.
+func (w *walk) stepAndSearch(id core.NodeID, e core.Event) {
 	sent := w.step(id, e)
 	w.queue = append(w.queue, sent...)
 	for _, m := range w.cluster.InFlight() {
@@ -206,14 +206,14 @@ func (w *walk) act(id core.NodeID, e core.Event) {
 		if effects := w.do(deliver); w.err == nil {
 			c.Decision = view.Decide(deliver, effects, frame, view.CaptureAfter(frame, w.cluster))
 		}
-		for _, reply := range w.finish(m.To()) {
+		for _, reply := range w.processReady(m.To()) {
 			if reply.To() == m.From() {
 				c.Reply = reply.Raft
 			}
 		}
 		c.Events, c.After = w.events, w.nodes[m.To()-1]
 		if w.err == nil {
-			c.ask()
+			c.fillTexts()
 			w.found = c
 		}
 	}
@@ -222,11 +222,11 @@ func (w *walk) act(id core.NodeID, e core.Event) {
 // step does an event at a node, lets the node write and send, and returns what it has sent.
 func (w *walk) step(id core.NodeID, e core.Event) []*core.Message {
 	w.do(e)
-	return w.finish(id)
+	return w.processReady(id)
 }
 
-// finish lets a node write and send, and returns what it has sent.
-func (w *walk) finish(id core.NodeID) (sent []*core.Message) {
+// processReady lets a node write and send, and returns what it has sent.
+func (w *walk) processReady(id core.NodeID) (sent []*core.Message) {
 	if w.ended() {
 		return nil
 	}

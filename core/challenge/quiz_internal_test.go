@@ -22,7 +22,7 @@ func drawDecks(t *testing.T, topic string, seeds int) []*Case {
 	var cases []*Case
 	for seed := range seeds {
 		for round := range decks[topic] {
-			c, err := drawCase(uint64(seed), []string{topic}, round)
+			c, err := generateCase(uint64(seed), []string{topic}, round)
 			require.NoError(t, err)
 			cases = append(cases, c)
 		}
@@ -42,7 +42,7 @@ func checkCases(t *testing.T, seeds int) {
 				require.LessOrEqual(t, max(len(c.Before.Log), len(c.After.Log), lastNew(c.Message)), caseLogMax)
 				fromEnd := ""
 				for _, q := range c.Questions {
-					require.True(t, q.follows, "%s\n%s %s\n%s", c.Situation, q.Text, q.Why, c.Outcome)
+					require.True(t, q.ruleAgrees, "%s\n%s %s\n%s", c.Situation, q.Text, q.Why, c.Outcome)
 					require.NotContains(t, q.Why+c.Situation+c.Outcome, "%!")
 					require.GreaterOrEqual(t, len(slices.Compact(slices.Clone(q.Choices))), 2, q.Choices)
 					fromEnd += fmt.Sprint(q.Right - len(q.Choices))
@@ -94,7 +94,7 @@ func TestSeedsKeepTheirCases(t *testing.T) {
 	var lines []string
 	for _, topics := range [][]string{{"votes", "appends", "commits"}, {"votes"}, {"appends"}, {"commits"}} {
 		for round := range 20 {
-			c, err := drawCase(7, topics, round)
+			c, err := generateCase(7, topics, round)
 			require.NoError(t, err)
 			m := c.Message
 			line := fmt.Sprintf("event %d: %v %d>%d term %d at %d/%d:", c.Event, m.GetType(), m.GetFrom(), m.GetTo(), m.GetTerm(), m.GetLogTerm(), m.GetIndex())

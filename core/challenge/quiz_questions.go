@@ -54,7 +54,7 @@ func (c *Case) askAboutVote() {
 		holder = rule(0, "A vote belongs to one term. You enter term {term} without one, and since you refuse {candidate}, it is still free.", term, from)
 	}
 	label := func(id int) string { return say.Capitalise(c.name(id)) }
-	c.add("Who has your vote afterwards?", label, int(c.After.Vote), holder, 0, int(from), vote)
+	c.addQuestion("Who has your vote afterwards?", label, int(c.After.Vote), holder, 0, int(from), vote)
 }
 
 func (c *Case) addTerm() {
@@ -63,7 +63,7 @@ func (c *Case) addTerm() {
 	if term > own {
 		why = rule(term, "Term {term} is higher than your {own}, so you adopt it as a follower. That comes first, whatever you then answer.", term, own)
 	}
-	c.add("What is your term afterwards?", strconv.Itoa, int(c.After.Term), why, own, term, max(own, term)+1)
+	c.addQuestion("What is your term afterwards?", strconv.Itoa, int(c.After.Term), why, own, term, max(own, term)+1)
 }
 
 // span encodes the indexes from first to last as an answer. It returns -1 if there are none.
@@ -127,7 +127,7 @@ func (c *Case) askAboutAppend() {
 		span(min(previous, last), last),  // the previous entry, too
 		span(int(r.Commit)+1, last),      // all that are not committed
 	}
-	c.add("Which of your entries go?", describeSpan, max(span(kept+1, last), 0), gone, mistakes...)
+	c.addQuestion("Which of your entries go?", describeSpan, max(span(kept+1, last), 0), gone, mistakes...)
 
 	own, leaders := int(r.Commit), int(m.GetCommit())
 	commit := rule(leaders, "{leader} has committed up to {index}, and this message shows that your logs agree at least that far.", from, leaders)
@@ -140,7 +140,7 @@ func (c *Case) askAboutAppend() {
 		commit = rule(end, "{leader} has committed up to {index}, but this message shows only that your logs agree up to {agreed}. A follower takes the smaller number.",
 			from, leaders, end)
 	}
-	c.add(commitQuestion, strconv.Itoa, int(c.After.Commit), commit, own, leaders, end, last)
+	c.addQuestion(commitQuestion, strconv.Itoa, int(c.After.Commit), commit, own, leaders, end, last)
 }
 
 func (c *Case) askAboutHeartbeat() {
@@ -148,13 +148,13 @@ func (c *Case) askAboutHeartbeat() {
 	role := rule(int(core.Follower), "Only a leader sends heartbeats, and term {term} is not behind yours. So you follow {leader}, whatever you were before.",
 		c.Message.GetTerm(), from)
 	label := func(role int) string { return say.Capitalise(core.Role(role).String()) }
-	c.add("What is your role afterwards?", label, int(c.After.Role), role, int(core.Follower), int(core.Candidate), int(core.Leader))
+	c.addQuestion("What is your role afterwards?", label, int(c.After.Role), role, int(core.Follower), int(core.Candidate), int(core.Leader))
 	c.addTerm()
 	commit := rule(own, "The heartbeat’s commit index, {theirs}, is no higher than your {own}, and a commit index never goes back.", leaders, own)
 	if leaders > own {
 		commit = rule(leaders, "You take over commit index {index}. Unlike the paper’s, the library’s heartbeat has no previous entry to check: {leader} never names more than you have acknowledged.", leaders, from)
 	}
-	c.add(commitQuestion, strconv.Itoa, int(c.After.Commit), commit, own, leaders, len(c.Before.Log))
+	c.addQuestion(commitQuestion, strconv.Itoa, int(c.After.Commit), commit, own, leaders, len(c.Before.Log))
 }
 
 func (c *Case) askAboutAck() {
@@ -167,14 +167,14 @@ func (c *Case) askAboutAck() {
 	case index < known:
 		match = rule(known, "{node} has already confirmed index {index}, so this message is a late one. A match index never goes back within a term.", from, known)
 	}
-	c.add(say.Fill("What is {node}’s match index afterwards?", from), strconv.Itoa, c.After.Match[from-1], match, known, index, index+1)
+	c.addQuestion(say.Fill("What is {node}’s match index afterwards?", from), strconv.Itoa, c.After.Match[from-1], match, known, index, index+1)
 
 	matches := append([]int(nil), r.Match...)
 	matches[from-1] = match.answer
 	held := majorityIndex(matches)
 	majority := rule(held, "With your own, the match indexes are {indexes}. A majority is {majority} of {total} nodes, and the highest index that so many reach is {index}.",
 		listNumbers(matches), membership.Majority(len(matches)), len(matches), held)
-	c.add("Up to which index do you know that a majority has your log?", strconv.Itoa, majorityIndex(c.After.Match), majority,
+	c.addQuestion("Up to which index do you know that a majority has your log?", strconv.Itoa, majorityIndex(c.After.Match), majority,
 		index, majorityIndex(r.Match), last, own, held-1)
 
 	commit := rule(held, "A majority has index {index}, and that entry is from your own term. So you commit it, and with it every entry before it.", held)
@@ -184,5 +184,5 @@ func (c *Case) askAboutAck() {
 	case c.Decision == nil || c.Decision.Outcome != view.Passed:
 		commit = rule(own, "A majority has index {index}, but that entry is from term {term}, and you lead term {own}. Counting copies commits only entries of your own term, because a later leader could still overwrite an older one (Figure 8 of the paper).", held, r.termAt(held), term)
 	}
-	c.add(commitQuestion, strconv.Itoa, int(c.After.Commit), commit, own, held, index, last, own+1)
+	c.addQuestion(commitQuestion, strconv.Itoa, int(c.After.Commit), commit, own, held, index, last, own+1)
 }
