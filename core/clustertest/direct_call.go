@@ -46,8 +46,8 @@ func (c *Cluster) execute(action script.Action) script.Outcome {
 	c.noticeDirectCall()
 	outcome := c.runner.Do(action)
 	for _, n := range c.cluster().Nodes() {
-		if _, isLent := c.lent[n.ID()]; isLent {
-			c.lent[n.ID()] = stateOf(n)
+		if _, isExposed := c.exposed[n.ID()]; isExposed {
+			c.exposed[n.ID()] = stateOf(n)
 		}
 	}
 	return outcome
@@ -55,8 +55,8 @@ func (c *Cluster) execute(action script.Action) script.Outcome {
 
 func (c *Cluster) noticeDirectCall() {
 	for _, n := range c.cluster().Nodes() {
-		before, isLent := c.lent[n.ID()]
-		if isLent && c.directCall == nil && before != stateOf(n) {
+		before, isExposed := c.exposed[n.ID()]
+		if isExposed && c.directCall == nil && before != stateOf(n) {
 			c.directCall = fmt.Errorf("the test changed %v by a direct call on c.Node(%d), which the checks can't follow; "+
 				"pass an event such as core.Propose to c.Do instead", n.ID(), uint64(n.ID()))
 		}

@@ -42,7 +42,7 @@ func (c *Cluster) finishTest() {
 		c.t.Errorf("nothing was tested: %v; the clients of add-clients send only key-value commands", err)
 		return
 	}
-	for _, gap := range c.gaps() {
+	for _, gap := range c.incompleteChecks() {
 		c.t.Log("note: " + gap)
 	}
 	c.noticeDirectCall()

@@ -29,8 +29,8 @@ func (c *Cluster) report() string {
 	fmt.Fprintf(&b, "The end of its story:\n%s", strings.Join(story[max(0, len(story)-storyLinesMax):], ""))
 
 	end := run.At()
-	f, isFault := errors.AsType[fault](c.unexpectedFault())
-	if isFault {
+	f, hasProblem := errors.AsType[problem](c.unexpectedProblem())
+	if hasProblem {
 		end = f.at
 	}
 	var events []core.Event
@@ -39,19 +39,19 @@ func (c *Cluster) report() string {
 	}
 	slices.Reverse(events)
 	shown, caveat := pagelink.Replay(run.Config(), events, c.machine != nil)
-	looksHealthy := isFault && !f.showsIn(shown) || !isFault && c.failedOnAnswer
+	looksHealthy := hasProblem && !f.showsIn(shown) || !hasProblem && c.failedOnAnswer
 	if c.machine != nil && looksHealthy {
 		return b.String() + "There is no link, because the page can't show this fault without your state machine."
 	}
 	where, fits := pagelink.Describe(shown)
 	if !fits {
-		where = "The run is too long for a link. " + keepAsFile(shown)
+		where = "The run is too long for a link. " + saveToTempFile(shown)
 	}
 	return b.String() + caveat + where
 }
 
 // showsIn reports whether another run has the same kind of fault at its end.
-func (f fault) showsIn(run *history.History) bool {
+func (f problem) showsIn(run *history.History) bool {
 	if f.isPanic() {
 		n, err := run.Cluster().Node(f.panicked)
 		return err == nil && n.DownReason() != ""
@@ -68,8 +68,8 @@ func describeNode(n *core.Node) string {
 	return fmt.Sprintf("%v in term %d, last index %d, commit %d, applied %d", s.Role, s.Term, last, s.Commit, n.Applied())
 }
 
-// keepAsFile saves a run, and returns a sentence that says where. The test's own folders would be deleted when it ends.
-func keepAsFile(run *history.History) string {
+// saveToTempFile saves a run, and returns a sentence that says where. The test's own folders would be deleted when it ends.
+func saveToTempFile(run *history.History) string {
 	file, err := os.CreateTemp("", "glassraft-*.graft")
 	if err == nil {
 		_, err = file.Write(script.Save(run))

@@ -14,8 +14,8 @@ import (
 
 // A step waits for waitUsual of virtual time if elections time out within timeoutUsual. That is enough for dozens of them.
 const (
-	waitUsual    = 10_000 * core.Millisecond
-	timeoutUsual = 300 * core.Millisecond
+	baseWait            = 10_000 * core.Millisecond
+	baseElectionTimeout = 300 * core.Millisecond
 )
 
 // Write sends a request to a node, and waits for the state machine's answer. The test fails if none comes, or if the key-value store
@@ -160,9 +160,9 @@ func (c *Cluster) runUntil(what string, holds func() bool) error {
 
 // waitMax returns how long a step may wait.
 func (c *Cluster) waitMax() core.Time {
-	timeout := timeoutUsual
+	timeout := baseElectionTimeout
 	for _, n := range c.cluster().Nodes() {
 		timeout = max(timeout, core.Time(n.Options().ElectionTickTop)*n.TickLength())
 	}
-	return timeout / core.Millisecond * waitUsual / (timeoutUsual / core.Millisecond)
+	return timeout / core.Millisecond * baseWait / (baseElectionTimeout / core.Millisecond)
 }

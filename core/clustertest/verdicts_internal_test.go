@@ -104,8 +104,8 @@ func TestWaitingGrowsWithTheElectionTimeout(t *testing.T) {
 	c := New(t, 3, "tick-us=100000 election-tick=10 heartbeat-tick=1 seed=2")
 	c.Crash(1)
 	c.WaitForLeader()
-	require.Greater(t, c.cluster().Now(), waitUsual)
-	require.Equal(t, waitUsual, New(t, 1).waitMax())
+	require.Greater(t, c.cluster().Now(), baseWait)
+	require.Equal(t, baseWait, New(t, 1).waitMax())
 }
 
 func TestARefusedWriteSaysWhy(t *testing.T) {
