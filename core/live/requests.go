@@ -41,7 +41,7 @@ func (n *Node) submit(request call) (fsm.Response, error) {
 		return fsm.Response{}, err
 	}
 	l := n.loop.Load()
-	c, isReused := n.spareCalls.Get().(*call)
+	c, isReused := n.callPool.Get().(*call)
 	if !isReused {
 		c = &call{done: make(chan error, 1)}
 	}
@@ -53,7 +53,7 @@ func (n *Node) submit(request call) (fsm.Response, error) {
 	l.wake()
 	select {
 	case err := <-c.done:
-		defer n.spareCalls.Put(c) // only here: the loop may still have a call whose context has ended
+		defer n.callPool.Put(c) // only here: the loop may still have a call whose context has ended
 		if err != nil {
 			return fsm.Response{}, err
 		}

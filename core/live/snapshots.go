@@ -65,13 +65,13 @@ func (l *loop) maybeSnapshot() {
 	if err := l.core.TakeSnapshot(); err != nil {
 		l.warn(warning{level: slog.LevelError, message: "snapshot failed"}, "error", err)
 	}
-	index := l.keepForCatchUp(previous.Index, max(catchUpBytes, catchUpIntervals*intervalBytes))
+	index := l.compactionLimit(previous.Index, max(catchUpBytes, catchUpIntervals*intervalBytes))
 	_ = l.core.Compact(index) // These entries may be gone already.
 }
 
-// keepForCatchUp returns how far the log may be compacted, so that members can go on from the snapshots that they were sent. It
+// compactionLimit returns how far the log may be compacted, so that members can go on from the snapshots that they were sent. It
 // forgets those that have caught up, or are too far behind.
-func (l *loop) keepForCatchUp(wanted core.Index, bytesMax int) core.Index {
+func (l *loop) compactionLimit(wanted core.Index, bytesMax int) core.Index {
 	index := wanted
 	for peer, progress := range l.peers() {
 		sent, isRestoring := l.restoring[peer]
