@@ -14,20 +14,21 @@ import (
 	"glassraft/core/view"
 )
 
-// allowance is a parsed line with allow. It stands for one move, one for each of some nodes, or one for each of some messages.
+// allowance is a parsed "allow" line. It permits a fixed command ("allow stabilize"), a command at any of several nodes
+// ("allow crash (2,3)"), or an action on any matching message ("allow drop 1>2").
 type allowance struct {
 	script.Allow
-	example script.Action // one of its moves: that of S1, or one without a message
+	example script.Action // a sample move; see Challenge.AllowedActions
 
-	nodes           []core.NodeID // the nodes that can be the first argument; nil if the pattern is a plain command
+	nodes           []core.NodeID // the nodes that the player can choose from; nil if there is no such choice
 	leaderOnly      bool          // the node must consider itself the leader
-	verb, arguments string        // what precedes and follows the node
+	verb, arguments string        // the command's text before and after the node ID
 
-	types []raftpb.MessageType // nil means all
-	links []core.LinkID        // nil means all; 0 stands for any node
+	types []raftpb.MessageType // the message types that match; nil means all
+	links []core.LinkID        // the links that match; nil means all, and node 0 is a wildcard
 }
 
-// messageVerbs are the verbs of the moves that choose a message, with their events.
+// messageVerbs maps the verb of each move that acts on a message to a constructor for its event.
 var messageVerbs = map[string]func(core.MsgID) core.Event{
 	"deliver":   func(id core.MsgID) core.Event { return core.Deliver{Msg: id, Now: true} },
 	"drop":      func(id core.MsgID) core.Event { return core.Drop{Msg: id} },
@@ -36,8 +37,8 @@ var messageVerbs = map[string]func(core.MsgID) core.Event{
 
 func isAboutMessages(verb string) bool { return messageVerbs[verb] != nil }
 
-// AllowedActions returns an example of the moves of each line of Allowed, for programs that need to know their kinds. If a
-// line leaves the choice to the player, its example is about S1, or about no message.
+// AllowedActions returns one sample command for each element of Allowed, for callers that need to know which kinds of
+// move are allowed. Where the player chooses the node or the message, the sample uses S1 or the zero message ID.
 func (c *Challenge) AllowedActions() []script.Action {
 	actions := make([]script.Action, len(c.allowances))
 	for i, a := range c.allowances {
@@ -103,13 +104,14 @@ func (a *allowance) parseMessages(words []string) error {
 	return nil
 }
 
-// parseNode parses 2 or S2. It returns 0 for any.
+// parseNode parses a node ID such as "2" or "S2". It returns 0 for "any".
 func parseNode(word string) (core.NodeID, bool) {
 	n, err := strconv.Atoi(strings.TrimPrefix(word, "S"))
 	return core.NodeID(n), word == "any" || err == nil && n >= 1 && n <= core.NodesMax
 }
 
-// command returns the allowed command for a node. compact needs no index: it then discards the log up to compactable.
+// command returns the text of the allowed command for the given node. If the line allows "compact" without an index,
+// the command compacts up to compactable.
 func (a *allowance) command(id core.NodeID, compactable core.Index) string {
 	switch {
 	case a.nodes == nil:
@@ -126,7 +128,8 @@ func (a *allowance) matchesMessage(m *core.Message) bool {
 	return fitsType && (a.links == nil || slices.ContainsFunc(a.links, onLink))
 }
 
-// isManualStep reports whether the challenge leaves a step of a node's driver, such as process-ready, to the player.
+// isManualStep reports whether a driver step, such as process-ready, is an allowed move at the given node. Such a step
+// doesn't run automatically.
 func (c *Challenge) isManualStep(kind core.EventKind, id core.NodeID) bool {
 	for i := range c.allowances {
 		a := &c.allowances[i]
@@ -145,7 +148,7 @@ func (c *Challenge) isManualStep(kind core.EventKind, id core.NodeID) bool {
 // that, but in a challenge it is a mistake that leaves a goal out of reach.
 func (c *Challenge) checkRequest(action script.Action) error {
 	if ofLeader, is := action.(script.OfLeader); is {
-		// Such a command is parsed only when it runs. Any node will do to get at its request.
+		// A command addressed to "leader" isn't parsed until it runs. Substitute S1 to extract the request now.
 		if request, proposes := strings.CutPrefix(ofLeader.Command, "propose leader "); proposes {
 			action, _ = script.ParseCommand("propose 1 " + request)
 		}

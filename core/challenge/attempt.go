@@ -17,48 +17,52 @@ import (
 	"glassraft/core/script"
 )
 
-// Attempt is the state of a challenge after some moves. It is immutable: a move returns a new attempt, and Before is the way
-// back. It does not hold the cluster, so its methods take the run, which must be at the attempt's last event.
+// Attempt is the state of a challenge after some moves. It is immutable: a move returns a new attempt, which links to
+// the previous one. It doesn't contain the cluster, so its methods take a Run, which must be positioned at the
+// attempt's last event.
 type Attempt struct {
 	Challenge *Challenge
 	Before    *Attempt // the attempt before the last move; nil at the start
 	Last      Move     // the last move; zero at the start
 	Count     int      // the number of moves
-	Events    int      // the number of events in the run, including those of the start
+	Events    int      // the number of events in the run, including those of the setup
 	Goals     Goals
-	// Mistake is the number of the first event of a move in which a driver ignored a rule of Raft or broke its contract, or 0.
+	// Mistake is the number of the first event after the setup in which an injected driver bug or a disabled Raft rule
+	// took effect, or 0 if there is none.
 	Mistake int
-	// RecoveryChecks is how often the goals have checked the cluster's recovery during the moves. A check costs hundreds of events.
+	// RecoveryChecks counts how often the goals called recovery.Check during the moves. Each call costs as much as
+	// hundreds of events.
 	RecoveryChecks int
 
-	// In a quiz, Case is what the next move answers; nil before the seed and after the last round. Right counts the rounds in
-	// which every answer was right.
+	// In a quiz, Case is the case to answer next. It is nil before the seed move and after the last round. Right counts
+	// the rounds in which every answer was right.
 	Case  *Case
 	Right int
 	seed  uint64
 }
 
-// Verdict says how an attempt stands.
+// Verdict is the outcome of an attempt so far.
 type Verdict uint8
 
 const (
 	Open        Verdict = iota // the player can go on
 	Solved                     // the goals are met, or the player has given the right reason why they can't be
-	Broken                     // a goal that must be kept has failed to hold
+	Broken                     // a "keep" goal has been violated
 	OutOfMoves                 // the budget is spent
-	WrongReason                // the player has called the challenge impossible, and it isn't, or not for that reason
+	WrongReason                // the player has claimed that the challenge is impossible, with a wrong reason
 )
 
 // ErrNotAllowed is returned for a move that the challenge doesn't allow, or that isn't possible now.
 var ErrNotAllowed = errors.New(say.Text("not a possible move"))
 
-// claimVerb starts the move that calls a challenge impossible.
+// claimVerb is the first word of a claim.
 const claimVerb = "impossible"
 
-// Claim returns the text of the move that calls a challenge impossible, for the reason with this index.
+// Claim returns the text of the move that declares a challenge impossible. reason is an index into Challenge.Reasons.
 func Claim(reason int) string { return claimVerb + " " + strconv.Itoa(reason+1) }
 
-// Start does the events of the challenge's start on a run that has the challenge's Config and no nodes yet.
+// Start applies the challenge's setup to run and returns an attempt with no moves. The run must have the challenge's
+// Config and no nodes yet.
 func (c *Challenge) Start(run Run) (*Attempt, error) {
 	if c.Quiz != nil {
 		return &Attempt{Challenge: c, Goals: c.quizGoals()}, nil
@@ -74,7 +78,8 @@ func (c *Challenge) Start(run Run) (*Attempt, error) {
 	return &Attempt{Challenge: c, Events: run.Cluster().Events(), Goals: NewGoals(c.Goals).After(run, 0)}, nil
 }
 
-// Replay plays moves in a run of its own. If one fails, it returns the attempt up to there, and an error that names the move.
+// Replay plays the moves in a new run. If a move fails, it returns the attempt before that move, and an error that
+// identifies the move.
 func (c *Challenge) Replay(moves []string) (*Attempt, error) {
 	h, err := history.New(c.Config(), func() core.Observer { return check.New() })
 	if err != nil {
@@ -99,8 +104,9 @@ func (a *Attempt) PlayAll(run Run, moves []string) (*Attempt, error) {
 	return a, nil
 }
 
-// Play makes a move: the Text of one of Moves, or a Claim. It also does the writes, sends and applies that follow, except those
-// that the challenge allows as moves. After ErrNotAllowed the run is unchanged; after other errors it may have further events.
+// Play makes a move. text is the Text of a move from [Attempt.Moves], or comes from [Claim]. The nodes then save, send
+// and apply automatically, except for steps that the challenge allows as separate moves. After ErrNotAllowed the run is
+// unchanged. After any other error, it may contain part of the move.
 func (a *Attempt) Play(run Run, text string) (*Attempt, error) {
 	if a.Challenge.Quiz != nil {
 		return a.playQuiz(text)
@@ -134,7 +140,8 @@ func (a *Attempt) after(m Move) *Attempt {
 	}
 }
 
-// Make is Play for a move that Moves has returned for this attempt. A search saves time with it.
+// Make is like Play, but takes a move that Moves has returned for this attempt. It is faster, because it doesn't list
+// the possible moves again.
 func (a *Attempt) Make(run Run, m Move) (*Attempt, error) {
 	next := a.after(m)
 	checker := run.Observer().(*check.Checker)
@@ -182,7 +189,7 @@ func (a *Attempt) describePossibleMoves(moves []Move) say.Text {
 	return say.Fill("the choice is {moves}", say.Verbatim(english.Clip(strings.Join(texts, "; "), 400)))
 }
 
-// Verdict says how the attempt stands.
+// Verdict returns the outcome of the attempt so far.
 func (a *Attempt) Verdict() Verdict {
 	switch reason := a.Last.reason; {
 	case reason != nil && !reason.Right:
@@ -197,7 +204,7 @@ func (a *Attempt) Verdict() Verdict {
 	return Open
 }
 
-// Texts returns the moves so far, for Play.
+// Texts returns the moves so far, in the form that Play accepts.
 func (a *Attempt) Texts() []string {
 	texts := make([]string, a.Count)
 	for ; a.Before != nil; a = a.Before {
@@ -217,9 +224,9 @@ func (a *Attempt) Result(name string) string {
 	return a.Challenge.Text() + moves.String() + "\n"
 }
 
-// Again plays the attempt's moves with every rule switched on and every driver correct, and skips those that are then
-// impossible. The run must have no events. It has one event more than the attempt's run, so the two first differ in its event
-// Mistake+1.
+// Again replays the attempt's moves with all of Raft's rules enabled and no injected driver bugs, and skips the moves
+// that are no longer possible. run must have no events. Again begins with an extra core.Mend event, so the replay first
+// diverges from the original at its own event number Mistake+1.
 func (a *Attempt) Again(run Run) (*Attempt, error) {
 	if _, err := run.Do(core.Mend{}); err != nil {
 		return nil, err

@@ -13,33 +13,35 @@ import (
 	"glassraft/core/script"
 )
 
-// A challenge or a result may come from anyone, so these limit the work that it can cause. They are far above what people write.
+// Challenges and results are untrusted input, so these limits bound the work that they can cause. Real challenges stay
+// far below them.
 const (
 	movesMax      = 200       // in one attempt
 	goalsMax      = 20        // each is checked after each event
-	allowancesMax = 100       // lines with allow
-	eventsMax     = 20_000    // in the start and all moves together
-	workMax       = 5_000_000 // the events and ticks of the start; see history.History.Work
+	allowancesMax = 100       // "allow" lines
+	eventsMax     = 20_000    // in the setup and all moves together
+	workMax       = 5_000_000 // the events and ticks of the setup; see history.History.Work
 )
 
-// ErrNoChallenge is returned for a script without the command challenge.
+// ErrNoChallenge is returned for a script without a "challenge" line.
 var ErrNoChallenge = errors.New("the script is not a challenge, because it has no line that begins with the word challenge")
 
-// Challenge is a task for a player: a start, goals, and the moves that are allowed. It must not be modified.
+// Challenge is a task for a player: a setup, goals, and the moves that are allowed. It must not be modified.
 type Challenge struct {
 	Title, Task, Level string
 	Sources            []string
 	Goals              []script.Reach
 	Allowed            []script.Allow
-	Budget             int // the highest number of moves; 0 if the script sets none
+	Budget             int // the maximum number of moves; 0 if the script sets none
 	Hints              []string
-	// Reasons continue "This is impossible because". Every challenge has some, so that they give nothing away.
+	// Reasons are the choices for completing "This is impossible because". Solvable challenges have them too, so that
+	// their presence doesn't reveal whether a challenge is impossible.
 	Reasons   []script.Choice
 	Teaches   string
 	Solution  []string       // the best known moves; nil if the script has none
-	Shortcuts []script.Moves // moves that must not solve it
+	Shortcuts []script.Moves // tempting wrong solutions, which must fail
 	Result    *script.Moves  // a player's moves; nil if the script is not a result
-	// Quiz is nil unless the player is a node. Such a challenge has no start, Goals, Allowed or Reasons.
+	// Quiz is nil unless the challenge is a quiz. A quiz has no setup, Goals, Allowed or Reasons.
 	Quiz *script.BeANode
 
 	file       *script.File
@@ -56,12 +58,12 @@ func Is(f *script.File) bool {
 	})
 }
 
-// Parse is Of for the content of a file.
+// Parse parses the text of a script and returns its challenge. See [Of].
 func Parse(content string) (*Challenge, error) { return ParseWatched(content, unwatched) }
 
 func unwatched(*history.History) error { return nil }
 
-// ParseWatched is like Parse, but calls watch after each event of the start, and fails if watch does.
+// ParseWatched is like Parse, but calls watch after each event of the setup, and fails if watch does.
 func ParseWatched(content string, watch func(*history.History) error) (*Challenge, error) {
 	f, err := script.Parse(content)
 	if err != nil {
@@ -70,8 +72,8 @@ func ParseWatched(content string, watch func(*history.History) error) (*Challeng
 	return build(f, watch)
 }
 
-// Of returns the challenge that a script describes. It runs the script to find the start. An error about a line is a
-// script.LineError.
+// Of returns the challenge that a parsed script describes. It runs the setup once, to check it and record its events.
+// An error that concerns one line is a script.LineError.
 func Of(f *script.File) (*Challenge, error) { return build(f, unwatched) }
 
 func build(f *script.File, watch func(*history.History) error) (*Challenge, error) {
@@ -115,7 +117,7 @@ func build(f *script.File, watch func(*history.History) error) (*Challenge, erro
 // singleVerbs are the verbs that may occur only once in a challenge.
 var singleVerbs = []string{"challenge", "be-a-node", "budget", "impossible", "teaches", "solution", "result"}
 
-// defaultReasons are for a challenge that lists none.
+// defaultReasons are used if a challenge lists no reasons. None of them is marked as right.
 var defaultReasons = []script.Choice{
 	// Translators: {reason} in "Impossible, because {reason}".
 	{Text: say.Text("a term has at most one leader.")},
@@ -125,7 +127,7 @@ var defaultReasons = []script.Choice{
 	{Text: say.Text("a committed entry is in the log of every later leader.")},
 }
 
-// addCommand takes over what a command says about the challenge.
+// addCommand validates one command of the script and stores its settings in c.
 func (c *Challenge) addCommand(action script.Action) error {
 	switch a := action.(type) {
 	case script.Title:
@@ -179,7 +181,7 @@ func (c *Challenge) addCommand(action script.Action) error {
 	return nil
 }
 
-// runSetup runs the script, and keeps its events.
+// runSetup runs the script and records its events in c.setup.
 func (c *Challenge) runSetup(watch func(*history.History) error) error {
 	r, err := script.NewRunner(c.file)
 	if err != nil {
@@ -212,7 +214,7 @@ func (c *Challenge) IsImpossible() bool {
 	return slices.ContainsFunc(c.Reasons, func(r script.Choice) bool { return r.Right })
 }
 
-// Definition returns what the challenge is compared by.
+// Definition returns the parts of the challenge that are used to compare it with another.
 func (c *Challenge) Definition() *Definition { return c.definition }
 
 // SameAs is Definition.SameAs for two challenges.

@@ -13,8 +13,9 @@ import (
 	"glassraft/core/script"
 )
 
-// Definition is everything in a script that decides whether moves solve its challenge, and the title. It is read from the
-// commands without running them, so a copy from anyone can be compared at no risk.
+// Definition identifies a challenge, so that a result can be matched to the original. It consists of the title and
+// everything that decides which moves solve the challenge. Building it runs no commands, so it is safe for untrusted
+// scripts.
 type Definition struct {
 	Title string // the task, if the script has no title
 
@@ -70,8 +71,9 @@ func DefinitionOf(f *script.File) *Definition {
 	return d
 }
 
-// SameAs reports whether the same moves solve two challenges, because they have the same configuration, start, goals, allowed
-// moves, budget and right reason. Their words don't matter, so a teacher can correct a hint after handing a challenge out.
+// SameAs reports whether two challenges have the same configuration, setup, goals, allowed moves, budget and right
+// reason, so that the same moves solve both. It ignores the texts shown to the player, so a teacher can correct a hint
+// after handing a challenge out.
 func (d *Definition) SameAs(other *Definition) bool { return d.parts == other.parts }
 
 // HasTitleOf reports whether two titles differ at most in case and punctuation.
@@ -79,7 +81,7 @@ func (d *Definition) HasTitleOf(other *Definition) bool {
 	return d.normalizedTitle == other.normalizedTitle
 }
 
-// Differences names what keeps two challenges from being the same, as in "its goals and its budget".
+// Differences lists the parts in which two challenges differ, as in "its goals and its budget".
 func (d *Definition) Differences(other *Definition) string {
 	var names []string
 	for i, name := range partNames {
@@ -90,8 +92,9 @@ func (d *Definition) Differences(other *Definition) string {
 	return say.Join("{items} and {last}", names...)
 }
 
-// Original returns the index of the challenge that d is a copy of, or -1. It prefers a challenge that is the same and has
-// the same title, then any that is the same. Failing that, it takes one with the same title: the copy was then altered.
+// Original returns the index of the challenge that d is a copy of, or -1. It prefers one that matches by both SameAs
+// and HasTitleOf, and then one that matches by SameAs. As a last resort it matches by title, which means that the copy
+// was altered.
 func (d *Definition) Original(among []*Definition) int {
 	isIdentical := func(other *Definition) bool { return d.HasTitleOf(other) && d.SameAs(other) }
 	if i := slices.IndexFunc(among, isIdentical); i >= 0 {

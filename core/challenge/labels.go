@@ -12,7 +12,7 @@ import (
 	"glassraft/core/view"
 )
 
-// nodeMoves has the label of each move that needs only its node, and its words in a list.
+// nodeMoves holds Move.Label and the template for Move.Words of the moves that are described by their node alone.
 var nodeMoves = map[core.EventKind][2]say.Text{
 	core.KindCampaign:        {"Time out", "Time out {node}"},
 	core.KindCrash:           {"Crash", "Crash {node}"},
@@ -30,14 +30,15 @@ var nodeMoves = map[core.EventKind][2]say.Text{
 	core.KindForceNewCluster: {"Force a new cluster", "Force a new cluster on {node}"},
 }
 
-// Words returns what a list of moves calls a command, such as "Crash S1".
+// Words describes a command in the style of Move.Words, such as "Crash S1".
 func Words(action script.Action) say.Text {
 	do, _ := action.(script.Do)
 	_, words := describeMove(action, core.NodeOf(do.Event))
 	return words
 }
 
-// describeMove returns Move.Label and Move.Words for a command. A rare command stands for itself.
+// describeMove returns Move.Label and Move.Words for a command. For uncommon commands, it falls back to the script
+// syntax.
 func describeMove(action script.Action, id core.NodeID) (label, words say.Text) {
 	switch a := action.(type) {
 	case script.Do:
@@ -104,7 +105,7 @@ func describeEvent(e core.Event, id core.NodeID) (label, words say.Text) {
 	return "", ""
 }
 
-// messageNouns has a noun for each type of message, and one for a refusal.
+// messageNouns holds the name of each message type, followed by its name when Reject is set.
 var messageNouns = map[raftpb.MessageType][2]say.Text{
 	raftpb.MsgVote:          {"vote request"},
 	raftpb.MsgPreVote:       {"pre-vote request"},

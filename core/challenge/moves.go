@@ -15,30 +15,32 @@ import (
 // Move is something that a player can do.
 type Move struct {
 	Text  string // the move in a script: "deliver 1>2"
-	Label string // the words on a button at its node or message: "Deliver"
-	Words string // the move in a list: "Deliver S1’s vote request to S2"
+	Label string // the label of its button, beside the node or message: "Deliver"
+	Words string // its full description, for lists of moves: "Deliver S1’s vote request to S2"
 	// Subject names the message of a move: "vote request". It is "" for other moves.
 	Subject string
-	// Node and Message say where the move belongs in the picture. Both are zero if it concerns the whole cluster.
+	// Node or Message is the target of the move. Both are zero if it concerns the whole cluster.
 	Node    core.NodeID
 	Message core.MsgID
 	Left    int // how often the player may still make such a move, including this one; 0 if there is no limit
-	// Answers has the index of a choice for each question of a Case; nil unless the move answers one.
+	// Answers holds the index of the selected choice for each question of a Case. It is nil unless the move answers a
+	// case.
 	Answers []int
 
 	action    script.Action
-	allowance int            // its index in Challenge.allowances
+	allowance int            // the index in Challenge.allowances of the line that allows it
 	reason    *script.Choice // for a Claim
 	labelled  bool
 }
 
-// IsLabelled reports whether the move's words are the challenge's own, from a line with as.
+// IsLabelled reports whether the move's Label and Words come from the "as" clause of its "allow" line.
 func (m Move) IsLabelled() bool { return m.labelled }
 
 // Action returns the command that the move carries out. It is nil for a Claim, and for the moves of a quiz.
 func (m Move) Action() script.Action { return m.action }
 
-// Moves returns the moves that are possible now, in the order of the challenge's lines. It returns nil unless the attempt is Open.
+// Moves returns the moves that are possible now, in the order of the "allow" lines. It returns nil unless the attempt
+// is Open.
 func (a *Attempt) Moves(run Run) []Move {
 	if a.Verdict() != Open {
 		return nil
@@ -63,7 +65,8 @@ func (a *Attempt) Moves(run Run) []Move {
 	return moves
 }
 
-// Uses returns how often the player has used each line with allow that has a limit. It is 0 for the other lines.
+// Uses returns how often the player has used each element of Challenge.Allowed. Lines without a limit always count as
+// 0.
 func (a *Attempt) Uses() []int {
 	uses := make([]int, len(a.Challenge.allowances))
 	for ; a.Before != nil; a = a.Before {
@@ -90,8 +93,9 @@ func (a *allowance) moves(c *core.Cluster) []Move {
 	return moves
 }
 
-// messageMoves returns a move for each message that fits. A move names its message by its place on the link and not by its ID, so
-// that people can write moves, and so that moves keep their meaning when Again sends other messages.
+// messageMoves returns the moves for the matching messages in flight. A move identifies its message by position, not by
+// ID: "deliver 1>2:3" is the third message from S1 to S2. That lets people write moves by hand, and keeps the moves
+// meaningful in Attempt.Again, where the nodes may send different messages.
 func (a *allowance) messageMoves(c *core.Cluster) []Move {
 	var moves []Move
 	positions := map[core.LinkID]int{}
@@ -123,17 +127,19 @@ func (a *allowance) messageMoves(c *core.Cluster) []Move {
 	return moves
 }
 
-// canReceive reports whether a message can arrive. At a node that is down it can, and is lost.
+// canReceive reports whether a message can be delivered now, which is true unless its receiver is frozen. Delivering to
+// a crashed node is possible, and loses the message.
 func canReceive(c *core.Cluster, m *core.Message) bool {
 	n, err := c.Node(m.To())
 	return err != nil || !n.Frozen()
 }
 
-// commandMove returns the move for a command, if it is possible. id is the node that the pattern has chosen, or 0.
+// commandMove returns the move for a command, or nil if it is not possible now. id is the node that was substituted
+// into the "allow" line, or 0.
 func (a *allowance) commandMove(c *core.Cluster, command string, id core.NodeID) []Move {
 	action, err := script.ParseCommand(command)
 	if err != nil {
-		return nil // it is wrong for this node, as in cut 2 2
+		return nil // The command is invalid for this node, as in "cut 2 2".
 	}
 	id = cmp.Or(id, nodeOf(action))
 	if !isPossible(c, action, id) {
@@ -149,7 +155,7 @@ func (a *allowance) commandMove(c *core.Cluster, command string, id core.NodeID)
 	return []Move{{Text: action.String(), Label: label, Words: words, Node: id, action: action, labelled: a.Label != ""}}
 }
 
-// isPossible reports whether a command can have an effect, as far as that is plain without trying it.
+// isPossible reports whether a command can have an effect, as far as can be determined without running it.
 func isPossible(c *core.Cluster, action script.Action, id core.NodeID) bool {
 	var e core.Event
 	switch action := action.(type) {
@@ -204,7 +210,7 @@ func isPossible(c *core.Cluster, action script.Action, id core.NodeID) bool {
 	return running
 }
 
-// canonical returns a move as Move.Text writes it, so that "crash S2" is "crash 2".
+// canonical normalizes a move to the form used in Move.Text. For example, "crash S2" becomes "crash 2".
 func canonical(text string) string {
 	text = strings.TrimSpace(text)
 	if verb, link, _ := strings.Cut(text, " "); isAboutMessages(verb) {

@@ -10,8 +10,8 @@ import (
 	"glassraft/core/script"
 )
 
-// Obstacles returns a sentence for each move that the challenge allows at a node or a message, but that can't be made
-// now. Either node or message must be zero. It returns nil unless the attempt is Open.
+// Obstacles explains why moves that the challenge allows for a node or a message can't be made now, with one sentence
+// per move. Either node or message must be zero. It returns nil unless the attempt is Open.
 func (a *Attempt) Obstacles(run Run, node core.NodeID, message core.MsgID) (sentences []say.Text) {
 	if a.Verdict() != Open {
 		return nil
@@ -42,8 +42,8 @@ func (a *Attempt) Obstacles(run Run, node core.NodeID, message core.MsgID) (sent
 	return sentences
 }
 
-// obstacleAtMessage returns the label of the allowance's move at a message, and the reason that applies if the move is
-// not possible. The label is "" if the allowance is not about that message.
+// obstacleAtMessage returns the label of the allowance's move for a message, and the reason to show if that move turns
+// out to be unavailable. The label is "" if the allowance doesn't match the message.
 func (a *allowance) obstacleAtMessage(c *core.Cluster, id core.MsgID) (label, reason say.Text) {
 	for _, m := range c.InFlight() {
 		if m.ID == id && a.matchesMessage(m) {
@@ -65,7 +65,7 @@ func (a *allowance) obstacleAtNode(c *core.Cluster, id core.NodeID) (label, reas
 	return cmp.Or(a.Label, label), a.describeObstacle(n)
 }
 
-// describeObstacle says what keeps a node from the allowance's move. isPossible has the conditions.
+// describeObstacle says why a node can't make the allowance's move. Its cases mirror those of isPossible.
 func (a *allowance) describeObstacle(n *core.Node) say.Text {
 	id := n.ID()
 	needsLeader := a.leaderOnly || a.verb == "tick-heartbeat"

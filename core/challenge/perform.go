@@ -15,7 +15,7 @@ type performer struct {
 	do        func(core.Event) error
 }
 
-// perform does the events of a move, and then those that follow by themselves.
+// perform applies the events of a move, and then runs the driver steps that aren't left to the player.
 func (p performer) perform(action script.Action) error {
 	var err error
 	switch a := action.(type) {
@@ -39,7 +39,7 @@ func (p performer) perform(action script.Action) error {
 	return p.settle(func(e core.Event) bool { return !p.challenge.isManualStep(e.Kind(), core.NodeOf(e)) })
 }
 
-// withoutDelay keeps a thread's step from letting time pass.
+// withoutDelay makes a step of the append or apply thread finish immediately, without advancing the clock.
 func withoutDelay(e core.Event) core.Event {
 	switch e := e.(type) {
 	case core.AppendThread:
@@ -50,7 +50,8 @@ func withoutDelay(e core.Event) core.Event {
 	return e
 }
 
-// stabilize delivers the messages to some nodes, oldest first, and lets these nodes do all their work, until nothing is left.
+// stabilize delivers the messages addressed to the given nodes, oldest first, and runs those nodes' drivers, until
+// nothing is left to do.
 func (p performer) stabilize(nodes []core.NodeID) error {
 	for {
 		if err := p.settle(func(e core.Event) bool { return includes(nodes, core.NodeOf(e)) }); err != nil {
@@ -66,8 +67,8 @@ func (p performer) stabilize(nodes []core.NodeID) error {
 	}
 }
 
-// settle does the wanted steps of the drivers until none is left. It also ends the flight of messages about which the player has
-// no choice: those of a node to itself, and those that were sent over a cut link.
+// settle runs the driver steps that wanted accepts until none is left. It also disposes of the messages over which the
+// player has no control: it delivers those from a node to itself, and lets the network drop those sent over a cut link.
 func (p performer) settle(wanted func(core.Event) bool) error {
 	for {
 		var steps []core.Event
@@ -114,7 +115,7 @@ func nextMessage(c *core.Cluster, nodes []core.NodeID) *core.Message {
 	return nil
 }
 
-// includes reports whether a node is in a list. An empty list stands for all nodes, as in the command stabilize.
+// includes reports whether a node is in a list. An empty list means all nodes, as it does for "stabilize".
 func includes(nodes []core.NodeID, id core.NodeID) bool {
 	return len(nodes) == 0 || slices.Contains(nodes, id)
 }

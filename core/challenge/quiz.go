@@ -14,8 +14,7 @@ import (
 	"glassraft/core/script"
 )
 
-// A quiz is a challenge with the command be-a-node. Its first move is a seed, and each further move answers the questions about
-// one Case. The moves do nothing to the attempt's run, which has no nodes.
+// This file plays quizzes; see the package comment. Quiz moves leave the attempt's run, which has no nodes, unchanged.
 
 // SeedMove returns the text of a quiz's first move, which decides the cases.
 func SeedMove(seed uint64) string { return "seed " + strconv.FormatUint(seed, 10) }
@@ -29,7 +28,7 @@ func AnswerMove(choices []int) string {
 	return text
 }
 
-// finishQuiz is the end of Of for a quiz. It refuses the lines that would have no effect.
+// finishQuiz completes the parsing of a quiz. It rejects lines that would have no effect in a quiz.
 func (c *Challenge) finishQuiz() error {
 	for _, command := range c.file.Commands {
 		switch command.Action.(type) {
@@ -54,7 +53,8 @@ func (c *Challenge) quizGoals() Goals {
 	return Goals{{Reach: script.Reach{Text: say.Count(c.Quiz.Rounds, "Get {right} of {n} message right", "Get {right} of {n} messages right", c.Quiz.Right)}}}
 }
 
-// quizMoves returns every combination of answers. At the start it returns one seed, which stands for all of them.
+// quizMoves returns a move for every combination of answers. Before the first round, it returns just one seed move,
+// although playQuiz accepts any seed.
 func (a *Attempt) quizMoves() []Move {
 	if a.Case == nil {
 		return []Move{seedMove(a.Challenge.Config().Seed)}

@@ -13,38 +13,39 @@ import (
 	"glassraft/core/view"
 )
 
-// Case is a round of a quiz: a message in a run, and what its receiver did with it. It must not be modified.
+// Case is the content of one quiz round: a message from a simulated run, and how its receiver handled it. It must not
+// be modified.
 type Case struct {
 	Config core.Config
-	Events []core.Event // the run, until the receiver has written and answered
+	Events []core.Event // the run, up to where the receiver has saved its state and replied
 	Event  int          // the number of the event that delivers the message, from 1
 
 	Message       *raftpb.Message // a MsgVote, MsgApp, MsgHeartbeat or MsgAppResp
 	Reply         *raftpb.Message // the last message that the receiver then sends to the sender; nil if there is none
 	Before, After Receiver
-	Decision      *view.Decision // what the receiver compared or counted; nil for an acknowledgement that brings no news
+	Decision      *view.Decision // the checks that the receiver made; nil for a MsgAppResp that changes nothing
 
 	Task      say.Text // "S3 asks for your vote. What do you answer?"
-	Situation string   // the message and Before, in words
-	Outcome   string   // After, in words
+	Situation string   // describes Message and Before to the player
+	Outcome   string   // describes After to the player
 	Questions []Question
 }
 
-// Receiver is what the node that gets a case's message knows.
+// Receiver is the state of the node that receives a case's message.
 type Receiver struct {
 	core.State
 	Log   []*raftpb.Entry // from index 1
 	Match []int           // a leader's match index for each node, from S1
 }
 
-// Question is one of the decisions in a case.
+// Question is a multiple-choice question about a case.
 type Question struct {
 	Text    string
 	Choices []string
-	Right   int    // the index of the choice that says what the library did
-	Why     string // the rule behind it, with the case's numbers
+	Right   int    // the index of the choice that matches what etcd/raft did
+	Why     string // explains the right answer, using the case's terms and indexes
 
-	ruleAgrees bool // the rule in Why gives the library's answer
+	ruleAgrees bool // for tests: the rule that Why cites predicts what etcd/raft did
 }
 
 func (c *Case) rightAnswers() []int {
@@ -73,7 +74,7 @@ func (r *Receiver) firstConflict(m *raftpb.Message) int {
 	return 0
 }
 
-// lastNew returns the index at which a message ends.
+// lastNew returns the index of an append's last entry, or m.Index if it has no entries.
 func lastNew(m *raftpb.Message) int { return int(m.GetIndex()) + len(m.GetEntries()) }
 
 // majorityIndex returns the highest index that a majority of the match indexes reach.
@@ -83,7 +84,7 @@ func majorityIndex(matches []int) int {
 	return sorted[len(sorted)-membership.Majority(len(sorted))]
 }
 
-// ruling is the answer that a rule of Raft gives, and that rule in words.
+// ruling is the answer that a rule of Raft predicts, with an explanation for the player.
 type ruling struct {
 	answer int
 	why    string
@@ -95,8 +96,9 @@ func rule(answer int, why say.Text, values ...any) ruling {
 
 const choicesMax = 4
 
-// addQuestion adds a question. did is what the library did, and mistakes are what people answer instead, the most usual first. Negative
-// ones are left out. The choices are in ascending order, which gives nothing away.
+// addQuestion adds a question. Answers are encoded as integers, which label turns into text. did is what etcd/raft did.
+// mistakes are plausible wrong answers, most common first; negative ones are skipped. The choices are sorted, so that
+// their order doesn't reveal the right one.
 func (c *Case) addQuestion(text say.Text, label func(int) string, did int, r ruling, mistakes ...int) {
 	values := []int{did}
 	for _, value := range mistakes {
@@ -118,7 +120,7 @@ func (c *Case) addQuestion(text say.Text, label func(int) string, did int, r rul
 // The answers to a question about a request.
 const yes, no = 0, 1
 
-// addDecision adds the question whether the receiver agrees to a request. Silence counts as no.
+// addDecision adds a question that asks whether the receiver accepts a request. Sending no reply counts as no.
 func (c *Case) addDecision(text, agree, refuse say.Text, r ruling) {
 	did := no
 	if c.Reply != nil && !c.Reply.GetReject() {
@@ -129,7 +131,7 @@ func (c *Case) addDecision(text, agree, refuse say.Text, r ruling) {
 
 func (c *Case) from() core.NodeID { return core.NodeID(c.Message.GetFrom()) }
 
-// name returns what the player calls a node.
+// name returns a node's name from the point of view of the player, who is the receiver.
 func (c *Case) name(id int) say.Text {
 	switch id {
 	case 0:
@@ -140,7 +142,7 @@ func (c *Case) name(id int) say.Text {
 	return core.NodeID(id).String()
 }
 
-// fillTexts writes the case's texts and questions.
+// fillTexts sets the case's Task, Situation, Outcome and Questions.
 func (c *Case) fillTexts() {
 	m, r := c.Message, &c.Before
 	var message string

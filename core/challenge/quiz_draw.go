@@ -14,19 +14,20 @@ import (
 	"glassraft/core/view"
 )
 
-// A result holds only its seed, so everything in this file that decides which case a seed draws is part of the format of
+// A result stores the seed, not the cases. Changing which cases a seed generates would therefore invalidate saved
 // results. See docs/formats.md.
 
 const (
-	caseLogMax  = 6   // the highest index in a case, so that it fits on a phone
-	caseRunsMax = 100 // runs in search of the wanted class; as many again accept any class of the deck
+	caseLogMax  = 6   // the highest log index in a case, so that the log fits on a phone
+	caseRunsMax = 100 // runs spent looking for the wanted class, and then for any class in the deck
 	runTermsMax = 6   // elections in one run
 
-	purposeDeck = 0x6465636b // for core.Draw
+	purposeDeck = 0x6465636b // These select independent random streams in core.Draw.
 	purposeWalk = 0x77616c6b
 )
 
-// decks has the classes of each topic. Half of a deck's cases end in a yes, so that no constant answer scores well.
+// decks lists the classes of case for each quiz topic. Like cards, they are shuffled and then dealt one per round.
+// About half of a deck's cases have the answer yes, so always giving the same answer scores badly.
 var decks = map[string][]class{
 	"votes": {
 		voteLongerOlder, voteShorterNewer, voteShorterNewer, voteTaken,
@@ -42,7 +43,8 @@ var decks = map[string][]class{
 	},
 }
 
-// generateCase returns the case of a round, counted from 0. The topics take turns, and each deals from its shuffled deck.
+// generateCase returns the case for a round, counted from 0. The rounds cycle through the topics. It takes the next
+// class from the topic's shuffled deck, and tries random runs until one produces a message of that class.
 func generateCase(seed uint64, topics []string, round int) (*Case, error) {
 	topic, turn := topics[round%len(topics)], round/len(topics)
 	deck := slices.Clone(decks[topic])
@@ -64,8 +66,8 @@ func generateCase(seed uint64, topics []string, round int) (*Case, error) {
 	return nil, say.Error("{name}: {value}", core.ErrLimit, say.Fill("no case within {count} runs", 2*caseRunsMax))
 }
 
-// walk is a short random run with many elections and a bad network. It ends as soon as a message of a wanted class is in
-// flight. Messages that it doesn't deliver stay in flight, and so become the late and the stale ones.
+// walk is a short random run with many elections and an unreliable network. It ends as soon as a message of a wanted
+// class is in flight. Messages that it skips stay in flight, which supplies the late and stale messages.
 type walk struct {
 	seed, draws uint64
 	wanted      []class
@@ -73,10 +75,10 @@ type walk struct {
 
 	cluster        *core.Cluster
 	events         []core.Event
-	nodes          []Receiver      // by ID, from S1
-	queue          []*core.Message // the messages that have not had their turn yet
-	isolated       nodeset.Set     // the nodes that nothing reaches or leaves
-	previousLeader core.NodeID     // the leader before this one
+	nodes          []Receiver      // the current state of each node, indexed by ID-1
+	queue          []*core.Message // the messages that have been neither delivered nor skipped
+	isolated       nodeset.Set     // the nodes whose messages are skipped, in both directions
+	previousLeader core.NodeID
 
 	found *Case
 	err   error
@@ -119,10 +121,11 @@ func (w *walk) run() {
 	}
 }
 
-// elect lets a node stand for election, at times against a rival, and reports whether it leads afterwards.
+// elect makes a node campaign, sometimes against a rival. It reports whether the node is then the leader, with a log
+// short enough for a case.
 func (w *walk) elect(id core.NodeID) bool {
 	if w.nodes[id-1].Role != core.Leader {
-		absent := core.NodeID(w.pick(2 * len(w.nodes))) // half of these ids name no node
+		absent := core.NodeID(w.pick(2 * len(w.nodes))) // About half the time, there is no such node.
 		w.queue, w.isolated = nil, nodeset.Of(absent).Without(id)
 		w.stepAndSearch(id, core.Campaign{Node: id})
 		rival := w.pickNode()
@@ -136,7 +139,8 @@ func (w *walk) elect(id core.NodeID) bool {
 	return w.nodes[id-1].Role == core.Leader && len(w.nodes[id-1].Log) <= caseLogMax
 }
 
-// lead lets a leader take writes and send heartbeats, while other nodes come and go. Often its last writes stay uncommitted.
+// lead has the leader propose writes and send heartbeats while varying nodes are isolated. Its last writes often stay
+// uncommitted.
 func (w *walk) lead(id core.NodeID) {
 	for range 1 + w.pick(2) {
 		if w.pick(3) == 0 || w.previousLeader == 0 {
@@ -150,7 +154,7 @@ func (w *walk) lead(id core.NodeID) {
 		}
 		w.deliver(w.pick(10 * len(w.nodes)))
 	}
-	if w.wanted[0] < appendStale { // more elections, while the logs differ
+	if w.wanted[0] < appendStale { // The vote classes need more elections while the logs differ.
 		for _, other := range []core.NodeID{w.previousLeader, w.pickNode()} {
 			if other != 0 {
 				w.stepAndSearch(other, core.Campaign{Node: other})
@@ -176,7 +180,7 @@ func (w *walk) deliver(count int) {
 	}
 }
 
-// deliverNext gives the oldest message its turn.
+// deliverNext takes the oldest queued message, and either delivers it or skips it.
 func (w *walk) deliverNext() {
 	m := w.queue[0]
 	w.queue = w.queue[1:]
@@ -189,7 +193,8 @@ func (w *walk) deliverNext() {
 	w.stepAndSearch(m.To(), core.Deliver{Msg: m.ID, Now: true})
 }
 
-// stepAndSearch does an event at a node, and then looks for a case.
+// stepAndSearch calls step, and then looks for a message of a wanted class in flight. If there is one, it delivers the
+// message and records the case in w.found.
 func (w *walk) stepAndSearch(id core.NodeID, e core.Event) {
 	sent := w.step(id, e)
 	w.queue = append(w.queue, sent...)
@@ -219,13 +224,13 @@ func (w *walk) stepAndSearch(id core.NodeID, e core.Event) {
 	}
 }
 
-// step does an event at a node, lets the node write and send, and returns what it has sent.
+// step applies an event at a node, calls processReady, and returns the messages that the node sent.
 func (w *walk) step(id core.NodeID, e core.Event) []*core.Message {
 	w.do(e)
 	return w.processReady(id)
 }
 
-// processReady lets a node write and send, and returns what it has sent.
+// processReady handles a node's Readys, updates w.nodes, and returns the messages that the node sent.
 func (w *walk) processReady(id core.NodeID) (sent []*core.Message) {
 	if w.ended() {
 		return nil
@@ -251,7 +256,7 @@ func (w *walk) processReady(id core.NodeID) (sent []*core.Message) {
 	return sent
 }
 
-// do does an event, unless the walk has ended.
+// do applies an event, unless the walk has ended.
 func (w *walk) do(e core.Event) (effects core.Effects) {
 	if !w.ended() {
 		w.events = append(w.events, e)
@@ -260,39 +265,39 @@ func (w *walk) do(e core.Event) (effects core.Effects) {
 	return effects
 }
 
-// class is a kind of case that people get wrong.
+// class is a kind of case that people tend to get wrong. The order matters, because walk compares classes with <.
 type class uint8
 
 const (
-	unclassed class = iota // too easy, too long to draw, or one in which the library and the paper decide differently
+	unclassed class = iota // too easy, too long to display, or handled differently by etcd/raft and the paper
 
-	voteStale        // the request is from an earlier term, but its log is good
-	voteTaken        // the log is good, but another candidate has the vote
+	voteStale        // the request is from an earlier term, but the candidate's log is up to date
+	voteTaken        // the candidate's log is up to date, but the receiver has voted for another node
 	voteRepeated     // the same candidate asks again
-	voteFreed        // another candidate has the vote of an earlier term
+	voteFreed        // the receiver voted for another node, but in an earlier term
 	voteLongerOlder  // the candidate's log is longer, but ends in an older term
 	voteShorterNewer // the candidate's log is shorter, but ends in a newer term
 	voteShorter      // the candidate's log ends in the same term, but is shorter
 
-	appendStale        // the append would fit, but is from an earlier term
-	appendMissing      // the log has no previous entry
+	appendStale        // the append matches the log, but is from an earlier term
+	appendMissing      // the log ends before the append's previous entry
 	appendMismatch     // the previous entry has another term
 	appendConflict     // a new entry replaces an old one
-	appendConflictTail // entries beyond the message's last one go as well
+	appendConflictTail // a conflict also deletes entries beyond the append's last one
 	appendLate         // the log has the entries already, and more
 	appendLimited      // the leader's commit index is beyond the last new entry
-	heartbeat          // it changes the role, or its commit index is not the receiver's
+	heartbeat          // the heartbeat changes the receiver's role, or carries a different commit index
 
 	ackStale     // the acknowledgement is from an earlier term
-	ackLate      // it names a lower index than an earlier one did
-	ackMinority  // it makes no majority; from here on, the runs have five nodes
-	ackOldTerm   // it makes a majority for an entry from an earlier term
+	ackLate      // its index is below the sender's match index
+	ackMinority  // it completes no majority; this class and the following ones use five nodes
+	ackOldTerm   // it completes a majority for an entry from an earlier term
 	ackCoversOld // it commits an entry of this term, and older ones with it
 	ackPartly    // it commits less than it acknowledges
 	ackCommits   // it commits what it acknowledges
 )
 
-// classify returns the class of a message, if it arrived now.
+// classify returns the class of case that would result if r received m now.
 func classify(m *raftpb.Message, r *Receiver) class {
 	if len(r.Log) > caseLogMax || lastNew(m) > caseLogMax {
 		return unclassed
@@ -302,7 +307,7 @@ func classify(m *raftpb.Message, r *Receiver) class {
 	case raftpb.MsgVote:
 		return classifyVote(m, r, stale)
 	case raftpb.MsgApp:
-		// The library answers an append that starts below its commit index without looking at it.
+		// etcd/raft answers an append that starts below its commit index without checking the entries.
 		if core.Index(m.GetIndex()) >= r.Commit && m.GetIndex() > 0 {
 			return classifyAppend(m, r, stale)
 		}
@@ -331,7 +336,7 @@ func classifyVote(m *raftpb.Message, r *Receiver, stale bool) class {
 		return when(good, voteRepeated)
 	case sameTerm && r.Vote != 0:
 		return when(good, voteTaken)
-	case sameTerm && r.Leader != 0: // the library refuses once it knows the term's leader, even if it has not voted
+	case sameTerm && r.Leader != 0: // etcd/raft refuses once it knows the term's leader, even if it has not voted
 	case newer < 0:
 		return when(longer > 0, voteLongerOlder)
 	case longer < 0 && newer > 0:

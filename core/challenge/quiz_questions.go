@@ -9,8 +9,8 @@ import (
 	"glassraft/core/view"
 )
 
-// Each question here takes its right answer from Case.After or the reply. The rule beside it only explains that answer, from
-// the checks of Case.Decision. The order of questions and choices is part of the format of results.
+// The right answers come from what etcd/raft did, as recorded in Case.After and Case.Reply. The rulings in this file
+// only explain those answers. Saved results refer to questions and choices by position, so their order must not change.
 
 const (
 	staleWhy       say.Text = "The message is from term {term}, and you are already in term {own}, so nothing in it counts. The paper answers no; the library doesn’t answer at all."
@@ -66,7 +66,7 @@ func (c *Case) addTerm() {
 	c.addQuestion("What is your term afterwards?", strconv.Itoa, int(c.After.Term), why, own, term, max(own, term)+1)
 }
 
-// span encodes the indexes from first to last as an answer. It returns -1 if there are none.
+// span encodes a range of single-digit log indexes as one integer answer. It returns -1 if the range is empty.
 func span(first, last int) int {
 	if first > last {
 		return -1
