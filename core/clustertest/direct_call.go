@@ -7,9 +7,10 @@ import (
 	"glassraft/core/script"
 )
 
-// A direct call such as c.Node(1).Propose is no event, so the checks miss it, and would blame Raft for what follows.
+// A direct call such as c.Node(1).Propose changes a node without an event. The checks don't see it, and would blame
+// Raft for the consequences. This file detects such calls by comparing a node's state between steps.
 
-// nodeState is what such a call changes.
+// nodeState holds the parts of a node that a direct call can change.
 type nodeState struct {
 	state                  core.State
 	saved                  core.HardState
@@ -41,7 +42,7 @@ func stateOf(n *core.Node) nodeState {
 	}
 }
 
-// execute runs a command. Nothing else may change the nodes.
+// execute runs a command. All changes to the nodes must go through it, or they are reported as direct calls.
 func (c *Cluster) execute(action script.Action) script.Outcome {
 	c.noticeDirectCall()
 	outcome := c.runner.Do(action)

@@ -1,18 +1,21 @@
-// Package clustertest runs a cluster of real etcd/raft nodes in a Go test.
+// Package clustertest runs a simulated cluster of real etcd/raft nodes in a Go test.
 //
-//	c := clustertest.New(t, 3) // S1 leads
+//	c := clustertest.New(t, 3) // S1 (node 1) is the leader
 //	c.Write(1, "set x 5")
 //	c.Crash(1)
 //	x := c.Read(c.WaitForLeader(), "x") // x.Value is "5"
 //	c.Play("expect leader.term > 1")    // any command of the script language
 //
-// Time is virtual, and passes only while the test waits, so a test always ends the same way. Tests may
-// run in parallel.
+// Time is virtual, and passes only while the test waits, so tests are deterministic. They may run in parallel.
 //
-// All of Raft's guarantees are always checked. Linearizability is checked for the key-value store, but for a state
-// machine of your own only if you give [NewOf] a Machine.Model. A violation or a node's panic ends the test, unless it
-// is expected. So does a step that fails. A failed test prints its nodes, the end of its story, and a link to its run
-// on the page.
+// Raft's safety properties are always checked. Linearizability is checked for the built-in key-value store, and for
+// your own state machine if you give [NewOf] a Machine.Model. A violation or a node's panic fails the test immediately,
+// unless you have called [Cluster.ExpectViolation] or [Cluster.ExpectPanic]. The test also fails if a step does. A step
+// is a call that acts on the cluster, such as Write, Crash or Play.
 //
-// To search random runs instead, use glassraft/core/find. In the source, read cluster.go and then checks.go.
+// A failed test prints each node's state, the last notable events, and a link that replays the run in the web app.
+//
+// To search random runs for bugs instead, use [glassraft/core/find].
 package clustertest
+
+// To work on the package, read cluster.go and then checks.go.

@@ -7,7 +7,7 @@ import (
 	"glassraft/core/internal/stack"
 )
 
-// testState is what the clusters of one test know of each other.
+// testState is shared by all the clusters of one test.
 type testState struct{ clusterFailed bool }
 
 // runningTests maps the context of each running test to its *testState, because a testing.TB can't carry a value.
@@ -30,13 +30,16 @@ func (c *Cluster) fatalf(format string, args ...any) {
 	c.t.Fatalf(format, args...)
 }
 
-// finishTest logs the notes, and the report if the test has failed. If no cluster has failed it, any of them may be the cause.
+// finishTest runs when the test ends. It logs which checks were incomplete and, if the test has failed, a report of the
+// run. If the failure came from another cluster, it logs nothing. If it came from the test's own code, every cluster
+// reports, because any of them may be the cause.
 func (c *Cluster) finishTest() {
 	c.t.Helper()
 	if c.test.clusterFailed && !c.hasFailed {
 		return
 	}
-	// A test may send invalid requests on purpose, but not through simulated clients.
+	// Fail if the state machine rejected every write. A test may send invalid requests on purpose, so this applies only
+	// if it uses simulated clients.
 	if err := c.machine.CheckAccepted(); err != nil && len(c.cluster().Clients()) > 0 {
 		c.markFailed()
 		c.t.Errorf("nothing was tested: %v; the clients of add-clients send only key-value commands", err)
@@ -47,7 +50,7 @@ func (c *Cluster) finishTest() {
 	}
 	c.noticeDirectCall()
 	switch {
-	case c.directCall != nil: // The story and the link would miss that call.
+	case c.directCall != nil: // The report would be misleading, because it can't include the direct call.
 		c.t.Log("note: " + c.directCall.Error())
 	case c.t.Failed() || stack.IsPanicking():
 		c.t.Log(c.report())

@@ -14,7 +14,8 @@ import (
 	"glassraft/core/script"
 )
 
-// storyLinesMax keeps the report of a long run on one screen.
+// storyLinesMax limits how many lines of the run's summary (see core/story) are printed, so that the report fits on one
+// screen.
 const storyLinesMax = 12
 
 // report describes the run of a failed test.
@@ -50,7 +51,7 @@ func (c *Cluster) report() string {
 	return b.String() + caveat + where
 }
 
-// showsIn reports whether another run has the same kind of fault at its end.
+// showsIn reports whether another run ends with the same kind of problem.
 func (f problem) showsIn(run *history.History) bool {
 	if f.isPanic() {
 		n, err := run.Cluster().Node(f.panicked)
@@ -68,7 +69,8 @@ func describeNode(n *core.Node) string {
 	return fmt.Sprintf("%v in term %d, last index %d, commit %d, applied %d", s.Role, s.Term, last, s.Commit, n.Applied())
 }
 
-// saveToTempFile saves a run, and returns a sentence that says where. The test's own folders would be deleted when it ends.
+// saveToTempFile saves a run, and returns a message that says how to open it. It doesn't use t.TempDir, which is
+// deleted when the test ends.
 func saveToTempFile(run *history.History) string {
 	file, err := os.CreateTemp("", "glassraft-*.graft")
 	if err == nil {

@@ -12,15 +12,17 @@ import (
 	"glassraft/fsm"
 )
 
-// A step waits for waitUsual of virtual time if elections time out within timeoutUsual. That is enough for dozens of them.
+// A step waits for up to baseWait of virtual time, which is enough for dozens of elections. If a node's election
+// timeout exceeds baseElectionTimeout, the wait grows in proportion.
 const (
 	baseWait            = 10_000 * core.Millisecond
 	baseElectionTimeout = 300 * core.Millisecond
 )
 
-// Write sends a request to a node, and waits for the state machine's answer. The test fails if none comes, or if the key-value store
-// answers with an error. That store takes requests such as "set x 5" and "append x a". One with a client's name and a sequence number,
-// such as "@alice/1 append x a", can be retried, and takes effect once.
+// Write sends a request to a node and waits for the state machine's response. The test fails if there is no response,
+// or if the key-value store responds with an error. The store accepts requests such as "set x 5" and "append x a". A
+// request prefixed with a client name and a sequence number, such as "@alice/1 append x a", can be retried and takes
+// effect only once.
 func (c *Cluster) Write(node core.NodeID, request string) fsm.Response {
 	c.t.Helper()
 	return c.ask(core.Propose{Node: node, Request: request})
@@ -48,7 +50,7 @@ func (c *Cluster) ask(request core.Event) fsm.Response {
 	return result.Response
 }
 
-// whyDropped returns a clause that says why the leader has not taken a write, or "".
+// whyDropped returns a hint to append to the error message if the leader was unable to accept a write, or "".
 func (c *Cluster) whyDropped(request core.Event, result core.Result) string {
 	leader, err := c.cluster().Node(c.Node(core.NodeOf(request)).State().Leader)
 	isLostWrite := request.Kind() == core.KindPropose && result.Outcome != core.Answered
@@ -88,7 +90,8 @@ func (c *Cluster) Heal() {
 	c.setLinks(core.Heal{})
 }
 
-// setLinks is like Do, but accepts that the links are that way already. After random faults, a test can't know.
+// setLinks is like Do, but doesn't fail if the event changes no link. After random faults, a test can't know which
+// links are cut.
 func (c *Cluster) setLinks(e core.Event) {
 	c.t.Helper()
 	if err := c.execute(script.Do{Event: e}).Err; !errors.Is(err, core.ErrNothingNew) {
@@ -96,16 +99,17 @@ func (c *Cluster) setLinks(e core.Event) {
 	}
 }
 
-// WaitUntil runs the cluster until a condition holds, such as the method Done of a handle. Like every step that waits, it fails after ten
-// seconds of virtual time, or more in proportion to a longer election timeout.
-// For a condition of the script language, use Play("run until S3.applied = 5").
+// WaitUntil runs the cluster until condition returns true. For example, pass a handle's Done method. Like every step
+// that waits, it fails after ten seconds of virtual time, or proportionally later if the election timeout is long. For
+// a condition in the script language, use Play("run until S3.applied = 5").
 func (c *Cluster) WaitUntil(condition func() bool) {
 	c.t.Helper()
 	c.finishStep("WaitUntil", c.runUntil("the condition", condition))
 }
 
-// WaitForLeader runs the cluster until a leader reaches a majority, and all voters within its reach follow it. It returns that leader.
-// It waits until a hand-over has ended, but it does return a removed leader that stays in office, and takes no writes.
+// WaitForLeader runs the cluster until a leader can reach a majority and all the voters that it can reach follow it,
+// and returns that leader. It waits for any leadership transfer to end. It may return a leader that was removed from
+// the cluster but hasn't stepped down, and that therefore rejects writes.
 func (c *Cluster) WaitForLeader() (leader core.NodeID) {
 	c.t.Helper()
 	c.finishStep("WaitForLeader", c.runUntil("a leader with a majority", func() bool {
@@ -139,7 +143,8 @@ func (c *Cluster) isFollowed(leader *core.Node) bool {
 	return voters.IsQuorum(nodeset.Of(followers...))
 }
 
-// runUntil does the scheduler's events until a condition holds. The history's limit on events ends a run in which no time passes.
+// runUntil applies the events that the scheduler picks until holds returns true. If virtual time stops advancing, the
+// history's limit on the number of events ends the loop.
 func (c *Cluster) runUntil(what string, holds func() bool) error {
 	waitMax := c.waitMax()
 	deadline := c.cluster().Now() + waitMax
