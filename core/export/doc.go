@@ -1,18 +1,19 @@
-// Package export writes a run in formats that other tools read. Each function takes an io.Writer, a configuration and
-// a list of events:
+// Package export writes a simulated run in formats that other tools read. A run is a core.Config and a list of events:
+//
+//	err := export.ShiViz(os.Stdout, config, events)
+//
+// There is one function for each format:
 //
 //   - [Trace] writes JSON lines, one for each event.
-//   - [ShiViz] writes a log with vector clocks.
-//   - [Porcupine] writes Porcupine's visualization of the clients' requests.
-//   - [TLA] writes the trace that etcd/raft's TLA+ specification is checked against.
+//   - [ShiViz] writes a log with vector clocks, which the ShiViz tool draws as a space-time diagram.
+//   - [Porcupine] writes the Porcupine linearizability checker's visualization of the clients' requests.
+//   - [TLA] writes a trace that can be checked against etcd/raft's TLA+ specification.
 //
-// Each format depends only on the run: the events are replayed on a new cluster, and the same run produces the same bytes
-// (see Porcupine for an exception).
+// Each function replays the events on a new cluster, so the same run always produces the same bytes (see [Porcupine]
+// for an exception). Runs of a cluster with a custom state machine (core.NewClusterOf) cannot be exported, because a
+// run doesn't contain the machine.
 //
-// The package doesn't read a cluster that the caller holds, start any of those tools, or open files. Explanations for
-// people belong to core/view. Runs of a cluster with a custom state machine (core.NewClusterOf) cannot be exported, because
-// a run doesn't contain the machine.
-//
-// To work on the package, read effects.go (the effects' names, nodes and clients) and replay.go, then the file of a format,
-// such as trace.go.
+// The package doesn't start any of these tools or open files. To describe a run to people, use core/view.
 package export
+
+// To work on the package, read effects.go and replay.go, and then the file of a format, such as trace.go.

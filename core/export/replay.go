@@ -6,9 +6,8 @@ import (
 	"glassraft/core"
 )
 
-// replay runs the events one after the other and calls observe after each, with its number
-// (from 1). If an event is not possible, replay stops and returns an error with its number
-// that wraps the error of core.Cluster.Do.
+// replay applies the events in order, and calls observe after each with the event's number, counted from 1. If an event
+// is not possible, replay stops and returns the error of core.Cluster.Do, wrapped with that number.
 func replay(c *core.Cluster, events []core.Event, observe func(n int, e core.Event, effects core.Effects) error) error {
 	for i, e := range events {
 		effects, err := c.Do(e)

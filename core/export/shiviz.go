@@ -13,33 +13,27 @@ import (
 //
 //	(?<event>.*)\n(?<host>\S*) (?<clock>{.*})
 //
-// Two empty lines come first. In a file, ShiViz expects its pattern and the
-// separator between runs there; if they are empty, it uses the default pattern
-// and no separator.
+// The log begins with two empty lines. ShiViz reads its pattern and its separator between runs from the first two lines
+// of a file. Empty lines select the default pattern and no separator.
 //
-// The hosts are the nodes (S1, S2, ...), the simulated clients (c1, c2, ...) and
-// the network. Everything that happens at a host increments the host's own entry
-// in its clock: each event done to it and each effect on it, including each
-// message sent or received. (Omitted are silent ticks, the library's log lines
-// and ReadyTaken, which repeats its event.) A message carries its sender's clock
-// from the time it was sent, and the receiver merges that into its own. A
-// duplicate made by the network carries the original's clock. Clients and nodes
-// exchange clocks in the same way, with each request that a node accepts and
-// with its answer. So one line can have influenced another if and only if its
-// clock is smaller.
+// The hosts are the nodes (S1, S2, ...), the simulated clients (c1, c2, ...) and "network". Each event or effect at a
+// host, including sending or receiving a message, is a log entry and increments the host's own component of its clock.
+// The log omits ticks that only let time pass, etcd/raft's log lines, and the ReadyTaken effect, which only repeats its
+// event.
 //
-// What happens to a message or link in transit is not caused by a node, and no
-// node learns of it. It belongs to the host network, whose clock is never merged
-// with others. So a dropped message is neither the effect of a node's action nor
-// the cause of one. If the network merged the clock of each message it touches,
-// everything that passed through it would seem to influence everything after it.
-// A message that finds its receiver down is an event of the receiver, but is not
-// merged, because the receiver doesn't read it. When the transport tells a node
-// about a peer (SnapshotReported, UnreachableReported), that comes from outside,
-// like a tick, and carries no clock. If the simulator ends a request because its
-// message is lost, no node learns of it, so this belongs to the network, too.
+// A message carries the clock that its sender had when sending it, and the receiver merges that clock into its own. A
+// duplicate made by the network carries the original's clock. Clients and nodes exchange clocks in the same way, with
+// each accepted request and its response. So one entry can have influenced another if and only if its clock is smaller.
 //
-// It returns the errors of Trace.
+// Some entries merge no clocks:
+//
+//   - Changes to links, and messages that are dropped, held or duplicated, are logged at "network", because no node
+//     causes or observes them. If that host merged clocks, unrelated messages would appear to influence each other.
+//   - If the simulator ends a request because its message was lost, that is logged at "network" too.
+//   - A message that arrives at a crashed node is logged at that node, which never reads it.
+//   - The transport's reports about a peer (SnapshotReported, UnreachableReported) are external inputs, like ticks.
+//
+// It returns the same errors as [Trace].
 func ShiViz(w io.Writer, config core.Config, events []core.Event) error {
 	c, err := core.NewCluster(config)
 	if err != nil {
@@ -118,8 +112,8 @@ func (d *shivizWriter) writeEvent(e core.Event, effects core.Effects) {
 	}
 }
 
-// writeDelivery merges the sender's clock into the receiver's, unless the message was
-// lost on arrival.
+// writeDelivery merges the message's clock into the receiver's and logs the receipt, unless the message was lost on
+// arrival.
 func (d *shivizWriter) writeDelivery(id core.MsgID, effects core.Effects) {
 	for _, fx := range effects {
 		if lost, ok := fx.(core.MessageLost); ok && lost.Message.ID == id {
@@ -188,9 +182,9 @@ func (d *shivizWriter) writeClientSent(fx core.ClientSent, text string) {
 	d.writeNodeEntry(fx.Node, fmt.Sprintf("took request %v of %v: %s", fx.Handle, fx.Client, fx.Request))
 }
 
-// writeRequestDone writes the end of a request and, if a client made it, the answer at that
-// client. A request can also end without any action of its node: the client gives up, or
-// the simulator knows that the request's message is lost.
+// writeRequestDone logs the end of a request at its node and, if a client made the request, the response at that
+// client. A request can also end without its node acting, because the client gives up or the request's message is lost.
+// That is logged at fallbackHost.
 func (d *shivizWriter) writeRequestDone(fx core.RequestDone, text string) {
 	client, fromClient := d.clientRequests[fx.Handle]
 	delete(d.clientRequests, fx.Handle)

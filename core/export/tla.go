@@ -20,9 +20,8 @@ const tlaEpoch = 1_000_000_000
 // core.ErrNoLibraryTrace and writes nothing. It takes a millisecond of real time
 // for each message that a node receives (see core.Cluster.TraceLibrary).
 //
-// A line's ts is the virtual time in seconds after tlaEpoch. If that is not
-// later than the previous line's, ts is one microsecond later than that. Only
-// the order of the lines matters.
+// Each line's timestamp (ts) is the virtual time in seconds, plus a fixed offset. Where necessary, it is raised to one
+// microsecond after the previous line's, so that timestamps strictly increase. Only their order matters.
 //
 // The specification covers only part of the library. It accepts a run only if
 //   - every node named in a configuration was added,
@@ -30,12 +29,11 @@ const tlaEpoch = 1_000_000_000
 //   - no node starts as a learner,
 //   - no node uses Options.PreVote,
 //   - no message arrives twice,
-//   - core.SendSnapshot sends no snapshot, and
-//   - no node restarts: the library traces the start of a raft before it has
-//     read its configuration, but the specification expects the node's old
-//     configuration.
+//   - no snapshot is forced with the core.SendSnapshot event, and
+//   - no node restarts: etcd/raft traces a node's start before it has loaded the node's configuration, but the
+//     specification expects that configuration in the trace.
 //
-// It also returns the errors of Trace.
+// It also returns the same errors as [Trace].
 func TLA(w io.Writer, config core.Config, events []core.Event) error {
 	c, err := core.NewCluster(config)
 	if err != nil {

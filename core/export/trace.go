@@ -24,7 +24,7 @@ type (
 		Nodes   []string      `json:"nodes,omitempty"`  // the nodes that the effect concerns, such as "S1"
 		Client  string        `json:"client,omitempty"` // the client that the effect concerns, such as "c1"
 		Message *traceMessage `json:"message,omitempty"`
-		Text    string        `json:"text"` // the effect's line in a core trace
+		Text    string        `json:"text"` // the effect as core.AppendTrace prints it
 	}
 
 	traceMessage struct {
@@ -36,14 +36,12 @@ type (
 	}
 )
 
-// Trace writes the run as JSON lines, one for each event: its number, the
-// virtual time, the event and its effects. Silent ticks (core.Silent) are
-// included, with an empty list of effects. Invalid UTF-8 is replaced, as JSON
-// requires.
+// Trace writes the run as JSON lines, one for each event: its number, the virtual time, the event and its effects.
+// Ticks that only let time pass (core.Silent) are included, with an empty list of effects. Invalid UTF-8 is replaced,
+// as JSON requires.
 //
-// It returns the errors of core.NewCluster, the error of an event that is not
-// possible (see core.Cluster.Do), and errors of w. The lines before the error
-// are written.
+// It returns an error if the configuration is invalid (see core.NewCluster), if an event is not possible (see
+// core.Cluster.Do), or if writing to w fails. The lines before the error are still written.
 func Trace(w io.Writer, config core.Config, events []core.Event) error {
 	c, err := core.NewCluster(config)
 	if err != nil {
