@@ -75,5 +75,13 @@
 //   - A [Network] holds a reference to every node started on it, even after the node is removed and stopped.
 //   - Nodes trust each other's messages.
 //
-// docs/library-faults.md explains how the node avoids etcd/raft's known bugs. To read the source, start with node.go.
+// docs/library-faults.md explains how the node avoids etcd/raft's known bugs.
 package live
+
+// To work on the package, read node.go and then loop.go. The comments use these terms:
+//
+//   - The loop is the goroutine that drives the core.Node. Each iteration holds Node.mu and handles the waiting inputs.
+//   - A call is a write, a membership change or a leadership transfer that a caller has submitted to the loop.
+//   - A read round is one ReadIndex request that several reads share (reads.go).
+//   - A node's backlog is the committed entries that it hasn't applied yet. A follower with a backlog delays incoming
+//     appends, to slow the leader down (pacing.go).

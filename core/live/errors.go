@@ -7,11 +7,16 @@ import (
 	"glassraft/core"
 )
 
-// A failed write or change had no effect, unless its error wraps ErrInDoubt. Test for that first.
+// A failed write or membership change had no effect, unless its error wraps ErrInDoubt. An error can wrap more than one
+// of these, so test for ErrInDoubt first.
 var (
-	ErrInDoubt = errors.New("in doubt")     // it may have taken effect, or still do so; retry a write only with a session
-	ErrRefused = errors.New("refused")      // for example, because the request is too long
-	ErrStopped = errors.New("node stopped") // by Stop, or by a failure that the error wraps too
+	// ErrInDoubt means that the request may have taken effect, or may still do so. Retry a write only if it has a
+	// client name and a sequence number.
+	ErrInDoubt = errors.New("in doubt")
+	// ErrRefused means that retrying won't help, for example because the request is too long.
+	ErrRefused = errors.New("refused")
+	// ErrStopped means that Stop was called or the node failed. After a failure, the error also wraps the cause.
+	ErrStopped = errors.New("node stopped")
 )
 
 // NotLeaderError means that the request had no effect. Retry at the node in the field Leader, which is 0 if none is known.

@@ -9,13 +9,15 @@ import (
 	"glassraft/core"
 )
 
-// HandOver passes the leadership on, so that you can stop this node without waiting for an election. A node that knows another
-// leader returns nil at once, and one that knows none waits for one. It doesn't check that the others are a majority.
+// HandOver transfers leadership to another voter, so that you can stop this node without waiting for an election. If
+// another node is already the leader, it returns nil immediately. If no leader is known, it first waits for one. It
+// doesn't check that the remaining nodes form a majority.
 //
-// The leader first finishes the writes in its log. New ones wait, and get a NotLeaderError if the hand-over succeeds. It then asks
-// each other voter once, the most up-to-date first, and waits an election timeout for each. A voter takes over only once it has
-// at most 256 entries left to apply. If none takes over in time, the error is worth a retry. A voter may still take over after an error.
-// It returns ErrRefused if this node is the only voter.
+// The leader first finishes the writes in its log. New writes wait, and fail with a NotLeaderError if the transfer
+// succeeds. The leader then tries each other voter once, the most up-to-date first, and waits one election timeout for
+// each. A voter takes over only when it has at most 256 entries left to apply. If none takes over in time, HandOver
+// returns an error, and you can retry. A voter may still take over after an error. HandOver returns ErrRefused if this
+// node is the only voter.
 func (n *Node) HandOver(ctx context.Context) error {
 	err := n.submitChange(ctx, &change{isHandOver: true})
 	if _, anotherLeads := err.(NotLeaderError); anotherLeads {
@@ -24,7 +26,8 @@ func (n *Node) HandOver(ctx context.Context) error {
 	return err
 }
 
-// continueHandOver ends the hand-over that is under way, or asks a successor once the leader is idle. It reports whether it did.
+// continueHandOver advances the leadership transfer in progress. It either completes the call or, once no writes are
+// pending, asks the next voter to take over. It returns false if it has to keep waiting.
 func (l *loop) continueHandOver() bool {
 	c := l.handOver
 	leader, _ := l.core.Leader()
@@ -34,7 +37,7 @@ func (l *loop) continueHandOver() bool {
 	case err != nil:
 	case !l.core.IsLeader():
 		err = NotLeaderError{leader}
-	case isAsking || len(l.pending) > 0: // A successor with a backlog would not catch up in time.
+	case isAsking || len(l.pending) > 0: // With writes pending, the successor might not catch up in time.
 		return false
 	default:
 		err = l.askSuccessor(c.change)
@@ -46,7 +49,7 @@ func (l *loop) continueHandOver() bool {
 	return true
 }
 
-// askSuccessor asks the next voter to take over. raft gives that up after an election timeout.
+// askSuccessor asks the next voter to take over. raft aborts the transfer after an election timeout.
 func (l *loop) askSuccessor(c *change) error {
 	voters, peers := l.core.Membership().Voters, l.peers()
 	untried := slices.DeleteFunc(slices.Clone(voters), func(id core.NodeID) bool {

@@ -10,8 +10,9 @@ import (
 	"glassraft/fsm"
 )
 
-// strictMachine wraps the user's machine, and fails if that skips a new entry. core would ignore the skip, and confirm the write.
-// It also hides the machine's Get from core; see startRound.
+// strictMachine wraps the user's state machine, and returns an error if the machine treats a new entry as already
+// applied. core.Node would accept that silently, and acknowledge a write that had no effect. The wrapper also hides the
+// machine's Get method from core.Node; see startRound.
 type strictMachine struct {
 	fsm.StateMachine
 	highest *uint64 // the highest index that the node has ever applied; a restart applies entries again

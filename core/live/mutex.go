@@ -5,13 +5,14 @@ import (
 	"time"
 )
 
-// mutex is a lock that a caller can stop waiting for, because a slow machine may hold it for long. Its capacity is 1.
+// mutex is a lock whose callers can give up waiting, since a slow state machine may hold it for a long time. Create it
+// with capacity 1.
 type mutex chan struct{}
 
 func (m mutex) lock()   { m <- struct{}{} }
 func (m mutex) unlock() { <-m }
 
-// lockUntil returns the context's error if that ends before the lock is free.
+// lockUntil acquires the lock, or returns ctx.Err() if ctx ends first.
 func (m mutex) lockUntil(ctx context.Context) error {
 	select {
 	case m <- struct{}{}:

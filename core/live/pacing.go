@@ -2,13 +2,16 @@ package live
 
 import "glassraft/core"
 
-// A member's backlog is the committed entries that it has yet to apply.
+// These constants limit a node's backlog: the committed entries that it has yet to apply.
 const (
-	// backlogMax is the longest backlog with which a voter may become the leader. A follower that keeps up has no more than its leader.
+	// backlogMax is the longest backlog with which a voter may become the leader. It equals the leader's limit on
+	// pending calls, so a follower that keeps up stays within it.
 	backlogMax = pendingMax
-	// A backlog up to shortBacklogMax is applied before any new entry is accepted. Otherwise a slow follower would never be fit to lead.
+	// A backlog of up to shortBacklogMax entries is applied completely before new entries are accepted. Otherwise a
+	// slow follower might never get below backlogMax.
 	shortBacklogMax = 2 * backlogMax
-	// With a longer backlog, a member applies appliesPerEntry entries for each one that it accepts. So writes go on, and the backlog shrinks.
+	// With a longer backlog, a node applies appliesPerEntry entries for each one that it accepts, so that writes
+	// continue while the backlog shrinks.
 	appliesPerEntry = 2
 )
 
@@ -18,7 +21,8 @@ func (l *loop) hasBacklogOver(entries core.Index) bool {
 
 func (l *loop) isBehind() bool { return l.hasBacklogOver(0) }
 
-// mustApplyFirst reports whether new entries have to wait. They never wait for more than the backlog, even if resumeAt is beyond it.
+// mustApplyFirst reports whether incoming appends must wait until more of the backlog is applied. They never wait once
+// the backlog is empty, even if resumeAt hasn't been reached.
 func (l *loop) mustApplyFirst() bool {
 	if l.hasBacklogOver(shortBacklogMax) {
 		return l.core.Applied() < l.resumeAt
@@ -26,8 +30,8 @@ func (l *loop) mustApplyFirst() bool {
 	return l.isBehind()
 }
 
-// pace postpones the next entries in proportion to those just accepted. The delay has no cap, which would let a slow member's
-// log grow without limit.
+// pace delays further appends in proportion to the number of entries just accepted. The delay is uncapped, because a
+// cap would let a slow member's log grow without limit.
 func (l *loop) pace(accepted int) {
 	l.resumeAt = max(l.resumeAt, l.core.Applied()) + appliesPerEntry*core.Index(accepted)
 }

@@ -5,7 +5,8 @@ import (
 	"sync"
 )
 
-// queue holds inputs of the loop. Unlike a buffered channel, it lets a caller take its call back, and so know that it had no effect.
+// queue holds inputs for the loop. Unlike a buffered channel, it lets a caller withdraw a call, and so be sure that the
+// call had no effect.
 type queue[T comparable] struct {
 	mu       sync.Mutex
 	items    []T

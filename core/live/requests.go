@@ -9,8 +9,8 @@ import (
 	"glassraft/fsm"
 )
 
-// Write replicates a request of 1 byte to 64 KiB, and returns the machine's response. Only the leader takes it. A request that the machine
-// rejects is no error, but a response with fsm.StatusError.
+// Write replicates a request of 1 byte to 64 KiB, and returns the state machine's response. It must be called on the
+// leader. If the state machine rejects the request, the error is nil and the response has fsm.StatusError.
 func (n *Node) Write(ctx context.Context, request string) (fsm.Response, error) {
 	if err := checkSize("request", request); err != nil {
 		return fsm.Response{}, err
@@ -25,17 +25,18 @@ func checkSize(what, text string) error {
 	return nil
 }
 
-// call is a write or a change. The loop finishes each call that it takes from its queue, and then must not touch it.
+// call is a write, a membership change or a leadership transfer. The loop sends one result on done for each call that
+// it takes from the queue. After that it must not touch the call, which may be reused.
 type call struct {
 	ctx    context.Context
 	text   string
-	change *change
+	change *change // nil for a write
 
-	handle *core.Handle // set once raft has the call
+	handle *core.Handle // set once the call is proposed
 	done   chan error
 }
 
-// submit hands a call to the loop, and waits for its end.
+// submit hands a call to the loop, and waits for its result.
 func (n *Node) submit(request call) (fsm.Response, error) {
 	if err := request.ctx.Err(); err != nil {
 		return fsm.Response{}, err
@@ -53,7 +54,7 @@ func (n *Node) submit(request call) (fsm.Response, error) {
 	l.wake()
 	select {
 	case err := <-c.done:
-		defer n.callPool.Put(c) // only here: the loop may still have a call whose context has ended
+		defer n.callPool.Put(c) // Not in the case below, where the loop may still be using c.
 		if err != nil {
 			return fsm.Response{}, err
 		}
@@ -66,7 +67,7 @@ func (n *Node) submit(request call) (fsm.Response, error) {
 	}
 }
 
-// inDoubt returns the error for a call that raft may have, but has not answered.
+// inDoubt returns the error for a call that may have been proposed, but whose outcome is unknown.
 func inDoubt(cause error) error {
 	if _, isDeposed := cause.(NotLeaderError); isDeposed {
 		cause = errors.New("leadership was lost") // A NotLeaderError would invite a retry.

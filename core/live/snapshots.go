@@ -10,14 +10,14 @@ const (
 	entryOverhead  = 128 // roughly the bytes that an entry takes besides its data
 	logPerSnapshot = 4   // see Config.SnapshotBytes
 
-	// The larger of these limits the extra log that is kept for a member that restores a snapshot.
+	// The log that is retained for a member catching up from a snapshot is limited to the larger of these two.
 	catchUpBytes     = 64 << 20
-	catchUpIntervals = 4 // times the log between two snapshots
+	catchUpIntervals = 4 // in multiples of the log growth between two snapshots
 
 	backoffMax = 8 * ticksPerTimeout // Each attempt to send a snapshot may copy the whole machine.
 )
 
-// snapshotReport says whether a snapshot has arrived. Until raft knows, it sends that peer nothing more.
+// snapshotReport says whether a snapshot has arrived. raft pauses replication to that peer until it is told.
 type snapshotReport struct {
 	peer      core.NodeID
 	delivered bool
@@ -26,7 +26,7 @@ type snapshotReport struct {
 // backoff delays the report of a failed snapshot, and so raft's next attempt.
 type backoff struct {
 	length ticks
-	until  ticks // 0 once raft has the report
+	until  ticks // when to report the failure to raft; 0 once it has been reported
 }
 
 // reportSnapshots tells raft what became of the snapshots that it has sent.
@@ -50,8 +50,9 @@ func (l *loop) reportSnapshots() {
 	}
 }
 
-// maybeSnapshot waits longer after a large snapshot, so that a large state is not copied over and over. It compacts
-// only up to that snapshot, so that a slow follower can catch up from the log.
+// maybeSnapshot takes a snapshot if the log has grown enough. The threshold grows with the size of the previous
+// snapshot, so that a large state is not copied over and over. The log is compacted only up to the previous snapshot,
+// so that a slow follower can still catch up from the log.
 func (l *loop) maybeSnapshot() {
 	if l.logBytes < l.config.SnapshotBytes {
 		return
@@ -69,8 +70,9 @@ func (l *loop) maybeSnapshot() {
 	_ = l.core.Compact(index) // These entries may be gone already.
 }
 
-// compactionLimit returns how far the log may be compacted, so that members can go on from the snapshots that they were sent. It
-// forgets those that have caught up, or are too far behind.
+// compactionLimit returns how far the log may be compacted, which is at most wanted. It retains the entries that
+// members need after the snapshots that they were sent. It stops tracking members that have caught up or are more than
+// bytesMax behind.
 func (l *loop) compactionLimit(wanted core.Index, bytesMax int) core.Index {
 	index := wanted
 	for peer, progress := range l.peers() {
@@ -92,7 +94,7 @@ func (l *loop) compactionLimit(wanted core.Index, bytesMax int) core.Index {
 	return index
 }
 
-// bytesBetween returns the size of the entries after one index and up to another; 0 if a snapshot has replaced them.
+// bytesBetween returns the size of the entries in the range (after, last], or 0 if a snapshot has replaced them.
 func (l *loop) bytesBetween(after, last core.Index) (size int) {
 	if last <= after {
 		return 0

@@ -14,11 +14,12 @@ type Status struct {
 	Commit  core.Index
 	Applied core.Index
 	Stopped bool
-	Failure error                    // what has stopped the node; nil if it runs, or after a plain Stop
+	Failure error                    // why the node failed; nil if it is running or was stopped by Stop
 	Peers   map[core.NodeID]Progress // the other members; nil unless the node leads
 
-	// LeaderChanged is closed when Leader or Term changes, and when the node stops or restarts. Call Status again then. It is not a
-	// lock: the next leader may begin its work before this one notices, which takes up to two election timeouts if it is cut off.
+	// LeaderChanged is closed when Leader or Term changes, and when the node stops or restarts. Call Status again to
+	// get the new state. Don't use leadership as a lock: a new leader may start work before the old one notices, which
+	// takes up to two election timeouts if the old leader is partitioned.
 	LeaderChanged <-chan struct{}
 }
 
@@ -65,7 +66,7 @@ func (l *loop) hasHeard(peer core.NodeID, since ticks) bool {
 	return wasHeard && at >= since
 }
 
-// failure returns why the loop has stopped, unless Stop did that.
+// failure returns the error that stopped the loop, or nil if it is running or was stopped by Stop.
 func (l *loop) failure() error {
 	if err := context.Cause(l.ctx); err != ErrStopped {
 		return err

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	warningPause  = 30 * time.Second    // between two equal warnings
+	warningPause  = 30 * time.Second    // the minimum time between two identical warnings
 	leaderlessMax = 6 * ticksPerTimeout // leaves time for three elections
 )
 
@@ -20,7 +20,7 @@ const (
 type warning struct {
 	level   slog.Level
 	message string
-	peer    core.NodeID // 0 if it is about none
+	peer    core.NodeID // 0 if the warning concerns no peer
 }
 
 // warn logs a warning, unless it has done so recently.
@@ -56,7 +56,8 @@ func (l *loop) logRaftLines() {
 	l.effects = slices.Delete(l.effects, 0, len(l.effects))
 }
 
-// warnIfLeaderless warns at a voter that has known no leader for long. raft itself only warns at a leader that steps down.
+// warnIfLeaderless logs a warning if this node is a voter and has had no leader for leaderlessMax. raft itself warns
+// only when a leader steps down.
 func (l *loop) warnIfLeaderless() {
 	_, hasLeader := l.Leader()
 	isOverdue := !hasLeader && l.now-l.leaderChangedAt > leaderlessMax
@@ -65,14 +66,16 @@ func (l *loop) warnIfLeaderless() {
 	}
 }
 
-// watchedChange is a change whose voters have an election timeout to answer.
+// watchedChange is a recently proposed membership change. The leader logs a warning unless a majority of the new voters
+// responds within an election timeout.
 type watchedChange struct {
 	member core.NodeID
 	voters []core.NodeID // after the change
 	at     ticks
 }
 
-// watchChange warns at once if the leader already knows that too few voters answer. Otherwise, checkWatchedChange finds out.
+// watchChange starts watching a membership change. It warns immediately if the leader already knows that too few of the
+// new voters are responding. checkWatchedChange checks again after an election timeout.
 func (l *loop) watchChange(c *change) {
 	voters := slices.DeleteFunc(slices.Clone(l.core.Membership().Voters), func(id core.NodeID) bool { return id == c.id })
 	addsVoter := c.kind == raftpb.ConfChangeAddNode
