@@ -49,7 +49,7 @@ const (
 	Solved                     // the goals are met, or the player has given the right reason why they can't be
 	Broken                     // a "keep" goal has been violated
 	OutOfMoves                 // the budget is spent
-	WrongReason                // the player has claimed that the challenge is impossible, with a wrong reason
+	WrongReason                // the player called the challenge impossible, but it isn't, or the reason is wrong
 )
 
 // ErrNotAllowed is returned for a move that the challenge doesn't allow, or that isn't possible now.

@@ -12,7 +12,8 @@ import (
 	"glassraft/core/view"
 )
 
-// nodeMoves holds Move.Label and the template for Move.Words of the moves that are described by their node alone.
+// nodeMoves describes the moves whose text needs no detail except the node. Each value holds the Move.Label and a
+// template for Move.Words.
 var nodeMoves = map[core.EventKind][2]say.Text{
 	core.KindCampaign:        {"Time out", "Time out {node}"},
 	core.KindCrash:           {"Crash", "Crash {node}"},

@@ -19,7 +19,7 @@ import (
 
 const (
 	caseLogMax  = 6   // the highest log index in a case, so that the log fits on a phone
-	caseRunsMax = 100 // runs spent looking for the wanted class, and then for any class in the deck
+	caseRunsMax = 100 // runs that look for the wanted class; as many more then accept any class in the deck
 	runTermsMax = 6   // elections in one run
 
 	purposeDeck = 0x6465636b // These select independent random streams in core.Draw.
@@ -44,7 +44,8 @@ var decks = map[string][]class{
 }
 
 // generateCase returns the case for a round, counted from 0. The rounds cycle through the topics. It takes the next
-// class from the topic's shuffled deck, and tries random runs until one produces a message of that class.
+// class from the topic's shuffled deck, and tries random runs until one produces a message of that class. After
+// caseRunsMax runs, it accepts any class in the deck.
 func generateCase(seed uint64, topics []string, round int) (*Case, error) {
 	topic, turn := topics[round%len(topics)], round/len(topics)
 	deck := slices.Clone(decks[topic])
@@ -139,8 +140,8 @@ func (w *walk) elect(id core.NodeID) bool {
 	return w.nodes[id-1].Role == core.Leader && len(w.nodes[id-1].Log) <= caseLogMax
 }
 
-// lead has the leader propose writes and send heartbeats while varying nodes are isolated. Its last writes often stay
-// uncommitted.
+// lead makes the leader propose writes and send heartbeats, usually while another node is isolated. The leader's last
+// writes often stay uncommitted.
 func (w *walk) lead(id core.NodeID) {
 	for range 1 + w.pick(2) {
 		if w.pick(3) == 0 || w.previousLeader == 0 {

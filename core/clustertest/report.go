@@ -14,8 +14,8 @@ import (
 	"glassraft/core/script"
 )
 
-// storyLinesMax limits how many lines of the run's summary (see core/story) are printed, so that the report fits on one
-// screen.
+// storyLinesMax limits how many lines from the end of the run's story (see core/story) are printed, so that the report
+// fits on one screen.
 const storyLinesMax = 12
 
 // report describes the run of a failed test.

@@ -17,7 +17,7 @@ const (
 	backoffMax = 8 * ticksPerTimeout // Each attempt to send a snapshot may copy the whole machine.
 )
 
-// snapshotReport says whether a snapshot has arrived. raft pauses replication to that peer until it is told.
+// snapshotReport says whether a snapshot has reached a peer. Until raft knows, it pauses replication to that peer.
 type snapshotReport struct {
 	peer      core.NodeID
 	delivered bool

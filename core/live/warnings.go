@@ -66,16 +66,17 @@ func (l *loop) warnIfLeaderless() {
 	}
 }
 
-// watchedChange is a recently proposed membership change. The leader logs a warning unless a majority of the new voters
-// responds within an election timeout.
+// watchedChange is a recently proposed membership change. The leader logs a warning unless a majority of the voters in
+// the resulting configuration responds within an election timeout.
 type watchedChange struct {
 	member core.NodeID
 	voters []core.NodeID // after the change
 	at     ticks
 }
 
-// watchChange starts watching a membership change. It warns immediately if the leader already knows that too few of the
-// new voters are responding. checkWatchedChange checks again after an election timeout.
+// watchChange starts watching a membership change. Unless the change adds a voter, it warns immediately if the leader
+// already knows that too few of the remaining voters are responding. In any case, checkWatchedChange checks after an
+// election timeout.
 func (l *loop) watchChange(c *change) {
 	voters := slices.DeleteFunc(slices.Clone(l.core.Membership().Voters), func(id core.NodeID) bool { return id == c.id })
 	addsVoter := c.kind == raftpb.ConfChangeAddNode
