@@ -142,3 +142,20 @@ func TestARuleIsReportedExactlyWhenItChangesADecision(t *testing.T) {
 		})
 	}
 }
+
+func TestARefusedEventRestoresNoRule(t *testing.T) {
+	t.Parallel()
+	c, err := core.NewCluster(core.BaseConfig())
+	require.NoError(t, err)
+	do := func(line string) error {
+		e, err := script.ParseLine(line)
+		require.NoError(t, err)
+		_, err = c.Do(e)
+		return err
+	}
+	require.NoError(t, do("mend"))
+	require.Error(t, do(`add-nodes 1 voters=(1) index=2 content="nonsense" without=one-vote`))
+	require.NoError(t, do("add-nodes 1 voters=(1)"))
+	require.ErrorIs(t, do("restart 1 without=majority-vote"), core.ErrNodeUp)
+	require.Zero(t, c.RestoredRules())
+}
