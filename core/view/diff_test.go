@@ -60,6 +60,10 @@ func TestDiffOfEveryKindOfChange(t *testing.T) {
 			{Node: 1, What: "applied", Before: "1", After: "2"},
 			{Node: 1, What: "key x", Before: "absent", After: "5", VerbatimAfter: true},
 		}},
+		{"a value that reads like no value", alone, []string{"propose 1 set x absent", "process-ready 1", "process-ready 1"}, []view.Change{
+			{Node: 1, What: "applied", Before: "1", After: "2"},
+			{Node: 1, What: "key x", Before: "absent", After: "absent", VerbatimAfter: true},
+		}},
 		{"a value that changes", alone, []string{"propose 1 set x 5", "settle", "propose 1 set x 6", "process-ready 1", "process-ready 1"}, []view.Change{
 			{Node: 1, What: "applied", Before: "2", After: "3"},
 			{Node: 1, What: "key x", Before: "5", After: "6", VerbatimBefore: true, VerbatimAfter: true},
