@@ -32,7 +32,7 @@ func NewPrinter(interaction bool) Printer {
 // Start begins the output of a command, which is limited to bytesMax bytes. If the previous command panicked before
 // Take, its output is discarded.
 func (p *Printer) Start(bytesMax int) {
-	p.text.Reset()
+	p.Take()
 	p.bytesLeft, p.full = bytesMax, false
 }
 

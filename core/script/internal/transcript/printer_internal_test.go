@@ -34,3 +34,13 @@ func TestReadyBytesCountsEveryListOfEntries(t *testing.T) {
 	entries := func(bytes int) []*raftpb.Entry { return []*raftpb.Entry{{Data: make([]byte, bytes)}} }
 	require.Equal(t, 7, readyBytes(raft.Ready{Entries: entries(1), CommittedEntries: entries(2), Messages: []*raftpb.Message{{Entries: entries(4)}}}))
 }
+
+func TestStartDiscardsOutputThatWasNotTaken(t *testing.T) {
+	p := NewPrinter(false)
+	p.Explain()
+	p.Start(100)
+	p.Write("a")
+	p.Start(100)
+	text, explained := p.Take()
+	require.Empty(t, text+explained)
+}
