@@ -74,7 +74,9 @@ func (w *Window) HasSite() bool { return !w.IsFile() }
 // IsLocal reports whether links to the page work only on the user's computer.
 func (w *Window) IsLocal() bool {
 	_, host, _ := strings.Cut(w.Address, "://")
-	return w.IsFile() || strings.HasPrefix(host, "localhost") || strings.HasPrefix(host, "127.") || strings.HasPrefix(host, "[::1]")
+	name := host[:strings.IndexAny(host+"/", ":/")]
+	isLoopback := strings.HasPrefix(name, "127.") && strings.Trim(name, ".0123456789") == "" || strings.HasPrefix(host, "[::1]")
+	return w.IsFile() || name == "localhost" || isLoopback
 }
 
 // Link returns the address of the page with a fragment.

@@ -19,3 +19,13 @@ func TestRequestsFromBeforeTheStartAreKept(t *testing.T) {
 	require.Equal(t, []browser.Request{browser.ListRuns{}, browser.ChooseFile{}}, w.TakeRequests())
 	require.Empty(t, w.TakeRequests())
 }
+
+func TestOnlyThisComputerIsLocal(t *testing.T) {
+	t.Parallel()
+	for address, want := range map[string]bool{
+		"http://localhost:8080/": true, "http://localhost/raft/": true, "http://127.0.0.1:8080/": true, "http://[::1]:8080/": true,
+		"file:///raft.html": true, "https://localhost-demo.example.org/": false, "https://127.example.org/": false,
+	} {
+		require.Equal(t, want, (&browser.Window{Address: address}).IsLocal(), address)
+	}
+}
