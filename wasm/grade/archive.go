@@ -38,8 +38,8 @@ func openArchive(content []byte, depth int, charset func([]byte) string) (*archi
 	switch {
 	case r == nil: // With a reader, the error is about a path that is unsafe to write to, and nothing is written here.
 		return nil, say.Error("it is a damaged archive ({cause})", err)
-	case len(r.File) > entriesMax:
-		return nil, say.Error("it has more than {limit} files", entriesMax)
+	case len(r.File) > itemsMax:
+		return nil, say.Error("it has more than {limit} files", itemsMax)
 	}
 	a := &archive{bytesLeft: min(archiveBytesMax, packedSlack+packedFactor*uint64(len(content)))}
 	if depth > 0 {
@@ -112,7 +112,7 @@ func (a *archive) text(name string) (string, error) {
 
 // addArchive adds the results in a zip archive, a workbook or a text document.
 func (c *collector) addArchive(content []byte, depth int) error {
-	charset := func(names []byte) string { return c.charsetFor(c.file.path, c.listedNames())(names) }
+	charset := func(names []byte) string { return c.charsetFor(c.template.path, c.listedNames())(names) }
 	a, err := openArchive(content, depth, charset)
 	if err != nil {
 		return err
@@ -135,11 +135,11 @@ func (c *collector) addArchive(content []byte, depth int) error {
 		return say.Error("it is an archive in an archive in an archive; unpack it first")
 	}
 	for _, f := range a.files {
-		f.Name = c.file.path + "/" + f.Name
-		if len(c.entries) >= entriesMax {
-			return say.Error("it has more than {limit} results, and those from {file} on were not read", entriesMax, say.Verbatim(f.Name))
+		f.Name = c.template.path + "/" + f.Name
+		if len(c.submissions) >= itemsMax {
+			return say.Error("it has more than {limit} results, and those from {file} on were not read", itemsMax, say.Verbatim(f.Name))
 		}
-		c.entries = append(c.entries, c.collect(f, depth+1)...)
+		c.submissions = append(c.submissions, c.collect(f, depth+1)...)
 	}
 	return nil
 }
@@ -155,6 +155,6 @@ func (c *collector) addDocument(a *archive, parts ...string) error {
 		markup += text
 	}
 	c.bytesLeft += len(markup)
-	c.addTexts(c.file, markupText(markup))
+	c.addTexts(c.template, markupText(markup))
 	return nil
 }

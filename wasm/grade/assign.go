@@ -23,8 +23,8 @@ func ReadAssigned(f File) (list []table.Assigned, err error) {
 	if !hasHeader {
 		return nil, say.Error("its first row must be “source,student”")
 	}
-	if len(rows) > entriesMax {
-		return nil, say.Error("it has more than {limit} rows", entriesMax)
+	if len(rows) > itemsMax {
+		return nil, say.Error("it has more than {limit} rows", itemsMax)
 	}
 	places := map[string]int{}
 	for _, row := range rows[1:] {
@@ -62,12 +62,12 @@ func formatAssigned(book *table.Gradebook) string {
 }
 
 // resolveAssigned returns the students that the teacher has chosen, by the keys of their entries. It notes and skips what fits nothing.
-func (r *reader) resolveAssigned(students *roster, results []checked) map[string][]int {
+func (r *reader) resolveAssigned(students *roster, submissions []checked) map[string][]int {
 	given := map[string][]int{}
 	if len(r.Assigned) == 0 {
 		return given
 	}
-	sources := newSourceIndex(results)
+	sources := newSourceIndex(submissions)
 	for _, a := range r.Assigned {
 		keys := sources.find(a.Source)
 		if len(keys) != 1 {
@@ -97,9 +97,9 @@ type sourceIndex struct {
 	byEnd   map[string][]string
 }
 
-func newSourceIndex(results []checked) sourceIndex {
+func newSourceIndex(submissions []checked) sourceIndex {
 	x := sourceIndex{map[string][]string{}, map[string][]string{}}
-	for _, each := range results {
+	for _, each := range submissions {
 		key := fromText(each.key)
 		if x.byWhole[key] != nil {
 			continue // another member of a group
@@ -134,13 +134,13 @@ func endsOf(path string) (ends []string) {
 	return ends
 }
 
-// placePrefix and a number stand for a student whom the class list can't tell from another.
-const placePrefix = "student no. "
+// positionPrefix and a number stand for a student whom the class list can't tell from another.
+const positionPrefix = "student no. "
 
 // withKey returns the students with an address, an id, a name or a place in the class list.
 func (r *roster) withKey(key string) []int {
 	key = fromText(key)
-	number, hasPrefix := strings.CutPrefix(key, placePrefix)
+	number, hasPrefix := strings.CutPrefix(key, positionPrefix)
 	n, _ := strconv.Atoi(number)
 	if hasPrefix && n >= 1 && n <= len(r.students) {
 		return []int{n - 1}
@@ -166,5 +166,5 @@ func (r *roster) keyOf(i int) string {
 			return key
 		}
 	}
-	return placePrefix + strconv.Itoa(i+1)
+	return positionPrefix + strconv.Itoa(i+1)
 }

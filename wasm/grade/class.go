@@ -12,8 +12,8 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// class is a class list.
-type class struct {
+// classList is a class list.
+type classList struct {
 	*columns // its rows are the students'
 	source   string
 	students []student
@@ -29,12 +29,12 @@ type class struct {
 
 	sheets   int   // how many have students
 	sheet    sheet // all rows of the first of them
-	original original
+	original originalCSV
 	width    int // of its header, in CSV
 }
 
 // readClass reads a class list. names are those that came with the results; they show in which encoding it is.
-func (r *reader) readClass(f File, names []string) (*class, error) {
+func (r *reader) readClass(f File, names []string) (*classList, error) {
 	sheets, original, err := r.readSheets(f, names)
 	if err != nil {
 		return nil, err
@@ -42,7 +42,7 @@ func (r *reader) readClass(f File, names []string) (*class, error) {
 	if slices.ContainsFunc(sheets, func(rows sheet) bool { return findClassHeader(rows) >= 0 }) {
 		sheets = slices.DeleteFunc(sheets, func(rows sheet) bool { return findClassHeader(rows) < 0 })
 	}
-	k := &class{source: clean(f.Name, sourceLengthMax), original: original}
+	k := &classList{source: clean(f.Name, sourceLengthMax), original: original}
 	for _, rows := range slices.DeleteFunc(sheets, func(rows sheet) bool { return len(rows) == 0 }) {
 		k.sheets++
 		c := classColumns(rows)
@@ -61,15 +61,15 @@ func (r *reader) readClass(f File, names []string) (*class, error) {
 		}
 	}
 	if k.columns != nil {
-		k.takeStudents(names)
+		k.extractStudents(names)
 	}
 	switch {
 	case len(k.students) == 0 && k.columns != nil && slices.ContainsFunc(k.roles, role.identifies):
 		return nil, say.Error("it has no rows with students")
 	case len(k.students) == 0:
 		return nil, say.Error("it has no column with the names, ids or addresses of students")
-	case len(k.students) > entriesMax:
-		return nil, say.Error("it has more than {limit} students", entriesMax)
+	case len(k.students) > itemsMax:
+		return nil, say.Error("it has more than {limit} students", itemsMax)
 	}
 	k.decimalSign = cmp.Or(findDecimalSign(k.sheet), original.usualDecimalSign())
 	students := say.Count(len(k.students), "{n} student", "{n} students")
@@ -81,7 +81,7 @@ func (r *reader) readClass(f File, names []string) (*class, error) {
 }
 
 // readSheets returns the sheets of a file of any kind.
-func (r *reader) readSheets(f File, names []string) (sheets []sheet, o original, err error) {
+func (r *reader) readSheets(f File, names []string) (sheets []sheet, o originalCSV, err error) {
 	content, err := read(f)
 	if err != nil {
 		return nil, o, err
@@ -106,7 +106,7 @@ func (r *reader) readSheets(f File, names []string) (sheets []sheet, o original,
 		return sheets, o, err
 	}
 	rows, l, err := parseCSV(text)
-	return []sheet{rows}, original{content, text, l}, err
+	return []sheet{rows}, originalCSV{content, text, l}, err
 }
 
 // nameWithAddress matches a line of a list that was copied from a mail program.
@@ -119,7 +119,7 @@ func classColumns(rows sheet) *columns {
 		at = guessClassHeader(rows)
 	}
 	if at < 0 {
-		rows = withNumbersApart(rows)
+		rows = splitListNumbers(rows)
 	}
 	c := readHeader(rows, at)
 	if isCanvasHeader(c.header) {
@@ -131,7 +131,7 @@ func classColumns(rows sheet) *columns {
 			return
 		}
 		for _, i := range c.unknownWith(matches) {
-			if c.differsInMostRows(i) && !c.countsRows(i) {
+			if c.differsInMostRows(i) && !c.isRowCounter(i) {
 				c.roles[i] = as
 				return
 			}
@@ -153,8 +153,8 @@ func classColumns(rows sheet) *columns {
 // numberedItem matches an item of a numbered list, such as "3. Kim Lee".
 var numberedItem = regexp.MustCompile(`^(\d+)[.)、．\s]\s*(\pL.*)$`)
 
-// withNumbersApart gives the numbers of a numbered list a column of their own.
-func withNumbersApart(rows sheet) sheet {
+// splitListNumbers gives the numbers of a numbered list a column of their own.
+func splitListNumbers(rows sheet) sheet {
 	if !(&columns{rows: rows}).mostly(0, numberedItem.MatchString) {
 		return rows
 	}
@@ -184,7 +184,7 @@ func findClassHeader(rows sheet) int {
 
 func looksLikeID(cell string) bool {
 	hasDigit := strings.ContainsFunc(cell, unicode.IsDigit)
-	return isShortValue(cell) && hasDigit && len(cell) >= lengthMin && !strings.ContainsAny(strings.TrimSuffix(cell, ".0"), " .,/@=")
+	return isShortValue(cell) && hasDigit && len(cell) >= idLengthMin && !strings.ContainsAny(strings.TrimSuffix(cell, ".0"), " .,/@=")
 }
 
 // guessClassHeader returns the index of the first row that has words where most rows below it have ids or addresses, or -1. Titles may come first.
@@ -230,8 +230,8 @@ func isCanvasHeader(header []string) bool {
 	return id > 0 && id < section && section < columnsMax && (header[0] == "Student" || header[0] == "LastName")
 }
 
-// platform returns the name of the platform whose gradebook the list is, or "".
-func (k *class) platform() string {
+// lms returns the name of the platform whose gradebook the list is, or "".
+func (k *classList) lms() string {
 	switch {
 	case k.isCanvas:
 		return "Canvas"
@@ -242,7 +242,7 @@ func (k *class) platform() string {
 }
 
 // keptColumns returns the columns that a gradebook copies from the class list.
-func (k *class) keptColumns() []int {
+func (k *classList) keptColumns() []int {
 	return k.where(func(i int, r role) bool {
 		return r.identifies() || k.isCanvas && i <= slices.Index(k.header, "Section")
 	})
@@ -250,10 +250,10 @@ func (k *class) keptColumns() []int {
 
 // findClass returns the class list among the files that were dropped with the results, and the other entries. That is the only file outside all
 // folders which has no results, and whose headings name students. With several, a student may have handed one in, so the teacher must choose.
-func (r *reader) findClass(files []File, entries []entry) (found []File, rest []entry) {
+func (r *reader) findClass(files []File, submissions []submission) (found []File, rest []submission) {
 	isFruitless := map[string]bool{}
-	for _, e := range entries {
-		isFruitless[e.source] = e.submission == nil && e.student.isZero() && !strings.Contains(e.source, "/")
+	for _, sub := range submissions {
+		isFruitless[sub.source] = sub.parsed == nil && sub.student.isZero() && !strings.Contains(sub.source, "/")
 	}
 	for _, f := range files {
 		if !isFruitless[f.Name] {
@@ -268,7 +268,7 @@ func (r *reader) findClass(files []File, entries []entry) (found []File, rest []
 	}
 	if len(found) > 1 {
 		r.note(table.AboutClass, true, say.Text("Several files look like a class list. Choose yours."))
-		return nil, entries
+		return nil, submissions
 	}
-	return found, slices.DeleteFunc(entries, func(e entry) bool { return len(found) == 1 && e.source == found[0].Name })
+	return found, slices.DeleteFunc(submissions, func(sub submission) bool { return len(found) == 1 && sub.source == found[0].Name })
 }

@@ -8,14 +8,14 @@ import (
 	"unicode"
 )
 
-// takeStudents leaves one row for each student. names are those that came with the results.
-func (k *class) takeStudents(names []string) {
+// extractStudents leaves one row for each student. names are those that came with the results.
+func (k *classList) extractStudents(names []string) {
 	k.isCanvas = isCanvasHeader(k.header)
 	k.isMoodle = !k.isCanvas && k.isMoodleExport()
 	if k.isMoodle && len(k.header) <= len(k.roles) {
 		k.roles[len(k.header)-1] = roleOther // Times that differ look like ids.
 	}
-	k.takeSubheadings()
+	k.mergeSubheadings()
 	k.logins = slices.DeleteFunc(k.unknownWith(looksLikeLogin), k.hasRepeats)
 	personal := k.personalColumns()
 	rows, isLabel := k.rows, k.findLabels(personal, names)
@@ -31,7 +31,7 @@ func (k *class) takeStudents(names []string) {
 		case k.isHeader(row, personal):
 			k.headers = append(k.headers, row)
 		case isLabel[i] || s.isZero():
-			k.takeLabel(row, personal)
+			k.recordLabelRow(row, personal)
 		case k.isCanvas && isSameName(s.name, "Test Student"):
 		case isSeen && s.key() != "" && !isShared[idsOf(s)]: // one student in two sections
 			k.rowsOf[first] = append(k.rowsOf[first], row)
@@ -43,8 +43,8 @@ func (k *class) takeStudents(names []string) {
 	}
 }
 
-// takeSubheadings takes the headings from the row below the header, if a heading seems to span several of its cells.
-func (k *class) takeSubheadings() {
+// mergeSubheadings takes the headings from the row below the header, if a heading seems to span several of its cells.
+func (k *classList) mergeSubheadings() {
 	if len(k.rows) == 0 || !k.student(k.rows[0]).isZero() {
 		return
 	}
@@ -63,7 +63,7 @@ func (k *class) takeSubheadings() {
 func idsOf(s student) string { return s.mail + "\n" + strings.Join(s.ids, "\n") }
 
 // findSharedIDs reports for each result of idsOf whether it comes with different names. Such ids identify nobody.
-func (k *class) findSharedIDs(rows sheet) map[string]bool {
+func (k *classList) findSharedIDs(rows sheet) map[string]bool {
 	isShared, names := map[string]bool{}, map[string]string{}
 	for _, row := range rows {
 		s := k.student(row)
@@ -77,7 +77,7 @@ func (k *class) findSharedIDs(rows sheet) map[string]bool {
 }
 
 // isHeader reports whether a row has one of the header's headings where a student has a name or an id.
-func (k *class) isHeader(row sheetRow, personal []int) bool {
+func (k *classList) isHeader(row sheetRow, personal []int) bool {
 	return slices.ContainsFunc(row.filled(personal), func(cell string) bool {
 		return slices.ContainsFunc(personal, func(i int) bool { return strings.EqualFold(cell, k.heading(i)) })
 	})
@@ -85,7 +85,7 @@ func (k *class) isHeader(row sheetRow, personal []int) bool {
 
 // findLabels reports for each row whether it is a title, a sum or the like. Such a row has a known label, or it lies above or below the students
 // of a section, and has only a word where they have a name and an id, a login or a running number.
-func (k *class) findLabels(personal []int, names []string) []bool {
+func (k *classList) findLabels(personal []int, names []string) []bool {
 	var complete []int
 	for i, row := range k.rows {
 		if len(row.filled(personal)) > 1 {
@@ -129,11 +129,11 @@ func sortedWords(name string) string {
 // looksLikeLogin reports whether a cell is a long id or a word in lower case. Grades are neither.
 func looksLikeLogin(cell string) bool {
 	isLowerCase := cell == strings.ToLower(cell) && strings.ContainsFunc(cell, unicode.IsLower)
-	return isLowerCase && !strings.Contains(cell, " ") || len(cell) >= digitsMin && looksLikeID(cell)
+	return isLowerCase && !strings.Contains(cell, " ") || len(cell) >= longNumberDigitsMin && looksLikeID(cell)
 }
 
 // hasRepeats reports whether a value is twice in a column, other than for a student who is listed twice.
-func (k *class) hasRepeats(column int) bool {
+func (k *classList) hasRepeats(column int) bool {
 	firstRows := map[string]sheetRow{}
 	for _, row := range k.rows {
 		key := idKey(row.cell(column))
@@ -145,21 +145,21 @@ func (k *class) hasRepeats(column int) bool {
 	return false
 }
 
-func (k *class) isSameStudent(a, b sheetRow) bool {
+func (k *classList) isSameStudent(a, b sheetRow) bool {
 	key := k.student(a).key()
 	return key != "" && key == k.student(b).key()
 }
 
 // personalColumns returns the columns in which each student has a value of their own.
-func (k *class) personalColumns() []int {
-	isNumbered := k.countsRows(0)
+func (k *classList) personalColumns() []int {
+	isNumbered := k.isRowCounter(0)
 	return k.where(func(i int, r role) bool {
 		return r.identifies() || slices.Contains(k.logins, i) || i == 0 && isNumbered
 	})
 }
 
-// takeLabel records a row that is not a student.
-func (k *class) takeLabel(row sheetRow, personal []int) {
+// recordLabelRow records a row that is not a student.
+func (k *classList) recordLabelRow(row sheetRow, personal []int) {
 	label := row.cell(slices.IndexFunc(row.cells, func(cell string) bool { return cell != "" }))
 	if labelOf(label) == labelPoints && k.pointsRow.cells == nil {
 		k.pointsRow = row
@@ -176,7 +176,7 @@ var unixTime = regexp.MustCompile(`^[12]\d{9}$`)
 
 // isMoodleExport reports whether the last column has a Unix time in every row. Moodle puts the time at which it wrote the row there,
 // in any language. Ids can look the same, so the heading must not call it one, and another column must have ids or addresses.
-func (k *class) isMoodleExport() bool {
+func (k *classList) isMoodleExport() bool {
 	last := len(k.header) - 1
 	if last < 0 || len(k.rows) == 0 || roleOf(k.header[last]).identifies() {
 		return false

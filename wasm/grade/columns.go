@@ -69,15 +69,15 @@ func readHeader(rows []sheetRow, at int) *columns {
 		return c
 	}
 	c.header = slices.Clone(rows[at].cells)
-	c.takeHeadings(rows[at])
+	c.setRolesFrom(rows[at])
 	// Qualtrics has three headers: the ids of the questions, their texts, and its own keys.
 	for len(c.rows) > 0 && isAnotherHeader(c.rows[0]) {
-		c.takeHeadings(c.rows[0])
+		c.setRolesFrom(c.rows[0])
 		c.rows = c.rows[1:]
 	}
 	c.rows = slices.DeleteFunc(slices.Clone(c.rows), func(r sheetRow) bool { return slices.Equal(r.cells, rows[at].cells) })
 	for i, r := range c.roles {
-		if r == roleID && len(c.heading(i)) <= len("ID") && c.countsRows(i) {
+		if r == roleID && len(c.heading(i)) <= len("ID") && c.isRowCounter(i) {
 			c.roles[i] = roleOther // Forms number their answers in such a column.
 		}
 	}
@@ -88,7 +88,7 @@ func isAnotherHeader(row sheetRow) bool {
 	return !row.hasResult() && (countKnownHeadings(row) > 1 || strings.HasPrefix(row.cell(0), `{"ImportId"`))
 }
 
-func (c *columns) takeHeadings(row sheetRow) {
+func (c *columns) setRolesFrom(row sheetRow) {
 	for i := range min(len(c.roles), len(c.header)) {
 		if r := roleOf(row.cell(i)); c.roles[i] == roleNone && r != roleNone {
 			c.roles[i], c.header[i] = r, row.cell(i)
@@ -108,8 +108,8 @@ func letterOf(column int) string {
 	return string(rune('A' + column))
 }
 
-// countsRows reports whether a column has small numbers in ascending order, and nothing else. A few rows may have none.
-func (c *columns) countsRows(i int) bool {
+// isRowCounter reports whether a column has small numbers in ascending order, and nothing else. A few rows may have none.
+func (c *columns) isRowCounter(i int) bool {
 	last, count := 0, 0
 	for _, row := range c.rows {
 		if row.cell(i) == "" {
@@ -217,7 +217,7 @@ func (r *reader) choose(c *columns, choice string, as role) {
 	if len(chosen) == 0 {
 		return
 	}
-	r.chosen[choice] = true
+	r.matchedChoices[choice] = true
 	if as == roleID && c.mostly(chosen[0], looksLikeAddress) {
 		as = roleMail
 	}
@@ -355,8 +355,8 @@ func (c *columns) unlabelled() []int {
 	})
 }
 
-// standIn returns the only column that could have the names in a sheet without a header, or -1. It labels results that have no name.
-func (c *columns) standIn() int {
+// fallbackNameColumn returns the only column that could have the names in a sheet without a header, or -1. It labels results that have no name.
+func (c *columns) fallbackNameColumn() int {
 	if candidates := c.unknownWith(looksLikeName); c.header == nil && len(candidates) == 1 {
 		return candidates[0]
 	}

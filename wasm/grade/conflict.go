@@ -49,7 +49,7 @@ func (r *roster) hasClassmatesOrder(name string, student int) bool {
 // student's alone. Without one, it must add nothing to that student's name.
 func (r *roster) contradicts(name string, i int, clues []clue) bool {
 	fits := func(c clue) bool { return slices.Contains(c.students, i) }
-	found := r.scanSignature(name)
+	found := r.scanTypedName(name)
 	own := slices.IndexFunc(found, fits)
 	isPair := own >= 0 && slices.ContainsFunc(found, func(c clue) bool { return !fits(c) && c.kind == found[own].kind })
 	switch {
@@ -97,7 +97,7 @@ func (r *roster) unlistedID(name clue, student int) string {
 			return shapeOf(id) == shapeOf(word) || isInBrackets && strings.ContainsFunc(id, unicode.IsLetter)
 		})
 		isAddress := s.mail != "" && strings.Contains(word, "@")
-		if len(word) >= lengthMin && !isKnown && (isAlike || isAddress) {
+		if len(word) >= idLengthMin && !isKnown && (isAlike || isAddress) {
 			return word
 		}
 	}

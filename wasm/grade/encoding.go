@@ -89,7 +89,7 @@ func isMostlyUTF8(content []byte) bool {
 // namesInLinks returns the names in the first results to which a text links.
 func namesInLinks(text string) (names []string) {
 	const textBytesMax = 32 << 10
-	for _, l := range findLinks(text[:min(len(text), textBytesMax)], resultWord) {
+	for _, l := range findLinks(text[:min(len(text), textBytesMax)], resultPrefix) {
 		if name := l.name(); name != "" {
 			names = append(names, name)
 		}
@@ -100,7 +100,7 @@ func namesInLinks(text string) (names []string) {
 // decoding is a file's sample in one encoding.
 type decoding struct {
 	encoding, text string
-	known          int // the number of words that are known from elsewhere
+	knownWords     int // the number of words that are known from elsewhere
 	oddities       int
 }
 
@@ -121,11 +121,11 @@ func guessEncoding(content []byte, names []string) (best string, rivals []string
 			all = append(all, d)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b decoding) int { return cmp.Or(b.known-a.known, a.oddities-b.oddities) })
+	slices.SortStableFunc(all, func(a, b decoding) int { return cmp.Or(b.knownWords-a.knownWords, a.oddities-b.oddities) })
 	const rivalsMax = 3
 	for _, d := range all[1:] {
 		// One oddity may be a real sign or an unusual name. If even the best has some, none is convincing.
-		isAsLikely := d.known == all[0].known && d.oddities <= 2*all[0].oddities+1
+		isAsLikely := d.knownWords == all[0].knownWords && d.oddities <= 2*all[0].oddities+1
 		if isAsLikely && len(rivals) < rivalsMax {
 			rivals = append(rivals, d.encoding)
 		}
@@ -150,12 +150,12 @@ func (d *decoding) rate(known map[string]bool) {
 	for cell := range strings.Lines(d.text) {
 		for _, word := range splitWords(strings.ToLower(cell)) {
 			if strings.ContainsFunc(word, isWide) && (known[word] || isHeadingWord(word)) {
-				d.known++
+				d.knownWords++
 			}
 		}
 		var before [2]rune
 		for _, r := range cell {
-			if isOdd(before, r) || d.encoding == "euc-kr" && unicode.Is(unicode.Han, r) {
+			if isImplausible(before, r) || d.encoding == "euc-kr" && unicode.Is(unicode.Han, r) {
 				d.oddities++
 			}
 			before = [2]rune{before[1], r}
@@ -163,8 +163,8 @@ func (d *decoding) rate(known map[string]bool) {
 	}
 }
 
-// isOdd reports whether names and headings hardly ever have a character after two others.
-func isOdd(before [2]rune, r rune) bool {
+// isImplausible reports whether names and headings hardly ever have a character after two others.
+func isImplausible(before [2]rune, r rune) bool {
 	isAccented := func(r rune) bool { return r >= utf8.RuneSelf && unicode.Is(unicode.Latin, r) }
 	previous := before[1]
 	const halfWidthKanaMin, halfWidthKanaMax = 0xff61, 0xff9f

@@ -18,7 +18,7 @@ const (
 )
 
 // gradeColumns returns the columns of the class list that can take a grade. A role that was only guessed doesn't rule one out.
-func (k *class) gradeColumns() (list []int) {
+func (k *classList) gradeColumns() (list []int) {
 	if k.header == nil { // The numbers of a numbered list get a column that the file lacks.
 		return nil
 	}
@@ -31,12 +31,12 @@ func (k *class) gradeColumns() (list []int) {
 }
 
 // offeredColumns returns the grade columns that have a heading, and seem to identify nobody.
-func (k *class) offeredColumns() []int {
+func (k *classList) offeredColumns() []int {
 	return slices.DeleteFunc(k.gradeColumns(), func(i int) bool { return k.heading(i) == "" || i < len(k.roles) && k.roles[i].identifies() })
 }
 
 // offerGradeColumns describes the columns among which the teacher chooses.
-func (k *class) offerGradeColumns() (list []table.Column) {
+func (k *classList) offerGradeColumns() (list []table.Column) {
 	uses := map[string]int{}
 	for _, i := range k.gradeColumns() {
 		uses[strings.ToUpper(k.label(i))]++
@@ -59,7 +59,7 @@ func (k *class) offerGradeColumns() (list []table.Column) {
 func referenceTo(column int) string { return letterOf(column) + ":" + letterOf(column) }
 
 // findGradeColumn returns the only column with a heading or a letter, or else with some whole words of a heading.
-func (k *class) findGradeColumn(name string) (int, error) {
+func (k *classList) findGradeColumn(name string) (int, error) {
 	wanted := strings.ToUpper(clean(name, nameLengthMax))
 	found := slices.DeleteFunc(k.gradeColumns(), func(i int) bool {
 		return !slices.Contains([]string{strings.ToUpper(k.label(i)), letterOf(i), referenceTo(i)}, wanted)
@@ -92,16 +92,16 @@ func spacedWords(text string) string {
 	return " " + strings.Join(folded, " ") + " "
 }
 
-func (k *class) describeColumns(columns []int) (list []string) {
+func (k *classList) describeColumns(columns []int) (list []string) {
 	for _, i := range columns {
 		list = append(list, say.Fill("{letter} “{heading}”", say.Verbatim(letterOf(i)), say.Verbatim(k.label(i))))
 	}
 	return list
 }
 
-// takeFills gives the assignments the columns and the points that the teacher has chosen. If it fails, it changes none.
-func (g *gradebook) takeFills(fills []table.Fill) (err error) {
-	k, filled := g.class, slices.Clone(g.assignments)
+// applyFills gives the assignments the columns and the points that the teacher has chosen. If it fails, it changes none.
+func (g *gradebook) applyFills(fills []table.Fill) (err error) {
+	k, filled := g.roster, slices.Clone(g.assignments)
 	if k.sheets > 1 {
 		return say.Error("the students are on several sheets; save each as a file of its own")
 	}
@@ -150,7 +150,7 @@ type edit struct {
 
 // fill returns the teacher's file with the scores of a gradebook. It adds a note to each student whose grade stays in their place.
 func (g *gradebook) fill(book *table.Gradebook) *table.Filled {
-	k, filled := g.class, &table.Filled{}
+	k, filled := g.roster, &table.Filled{}
 	var columns []int
 	for _, a := range g.assignments {
 		if a.column >= 0 {
@@ -206,7 +206,7 @@ var placeholders = []string{"", "-", "--", "–", "—", "needs grading", "needs
 func isPlaceholder(cell string) bool { return slices.Contains(placeholders, strings.ToLower(cell)) }
 
 // replacement returns the text that replaces a grade, or "" if that stays, and what the teacher should know. points is what sum returns.
-func (k *class) replacement(old string, points float64) (text, remark string) {
+func (k *classList) replacement(old string, points float64) (text, remark string) {
 	if points >= 0 {
 		text = formatPoints(points)
 		points, _ = parseNumber(text, ".") // Compare what would be written.

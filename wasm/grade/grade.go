@@ -52,44 +52,44 @@ func Grade(in Input) (*table.Table, error) {
 	}
 	r := newReader(in.Settings)
 	r.unreadLists = in.classCandidates()
-	entries := slices.DeleteFunc(r.collectAll(in.Results), set.isTeachersFile)
+	submissions := slices.DeleteFunc(r.collectAll(in.Results), set.isTeachersFile)
 	if err := r.checkChoices(); err != nil {
 		return nil, err
 	}
 	if len(in.Class) == 0 && in.FindsClass {
-		in.Class, entries = r.findClass(in.Results, entries)
+		in.Class, submissions = r.findClass(in.Results, submissions)
 	}
-	var list *class
+	var list *classList
 	for _, f := range in.Class {
-		entries = slices.DeleteFunc(entries, func(e entry) bool { return e.source == f.Name && e.submission == nil })
-		if list, err = r.readClass(f, namesOf(entries)); err != nil {
+		submissions = slices.DeleteFunc(submissions, func(sub submission) bool { return sub.source == f.Name && sub.parsed == nil })
+		if list, err = r.readClass(f, namesOf(submissions)); err != nil {
 			return nil, say.Error("the class list {name}: {reason}", clean(f.Name, sourceLengthMax), err.Error())
 		}
 	}
 
-	t := &table.Table{Offered: set.offer(entries)}
+	t := &table.Table{Offered: set.offer(submissions)}
 	if !set.hasOwn() { // An offered file is probably the teacher's. Once they have given another, it gets a row.
-		entries = slices.DeleteFunc(entries, func(e entry) bool { return isOffered(e, t.Offered) })
+		submissions = slices.DeleteFunc(submissions, func(sub submission) bool { return isOffered(sub, t.Offered) })
 	}
-	set.playAll(entries, in.Each)
-	results := make([]checked, len(entries))
-	for i, e := range entries {
-		results[i] = set.check(e)
+	set.playAll(submissions, in.Each)
+	all := make([]checked, len(submissions))
+	for i, sub := range submissions {
+		all[i] = set.check(sub)
 	}
 	var students *roster
 	if list != nil {
 		students = newRoster(list)
-		students.matchAll(results, r.resolveAssigned(students, results))
-		results = r.withoutSideFiles(list, results)
-		students.nameRows(results)
+		students.matchAll(all, r.resolveAssigned(students, all))
+		all = r.withoutSideFiles(list, all)
+		students.nameRows(all)
 	}
-	markIdentical(results)
-	for _, each := range results {
+	markIdentical(all)
+	for _, each := range all {
 		t.Rows = append(t.Rows, each.row)
 	}
-	t.Unreadable = listUnreadable(results)
+	t.Unreadable = listUnreadable(all)
 	if students != nil && set.hasOwn() {
-		t.Gradebook = r.makeGradebook(students, set, results)
+		t.Gradebook = r.makeGradebook(students, set, all)
 		t.Gradebook.Unreadable = len(t.Unreadable)
 	} else if students != nil {
 		r.note(table.AboutClass, true, say.Text("A gradebook also needs the challenges that you have set."))
@@ -107,37 +107,37 @@ func (in Input) classCandidates() []File {
 }
 
 // namesOf returns all names that came with some results.
-func namesOf(entries []entry) (names []string) {
-	for _, e := range entries {
-		names = append(names, e.student.name, e.typedName())
+func namesOf(submissions []submission) (names []string) {
+	for _, sub := range submissions {
+		names = append(names, sub.student.name, sub.typedName())
 	}
 	return names
 }
 
 // check returns an entry with its row.
-func (s *challenges) check(e entry) checked {
-	c := checked{entry: e}
+func (s *challengeSet) check(sub submission) checked {
+	c := checked{submission: sub}
 	c.row = table.Row{
-		Who:    clean(cmp.Or(e.student.String(), e.typedName(), e.fileName), nameLengthMax),
-		ID:     clean(e.student.id(), nameLengthMax),
-		Mail:   clean(e.student.mail, nameLengthMax),
-		Source: clean(e.source, sourceLengthMax),
+		Who:    clean(cmp.Or(sub.student.String(), sub.typedName(), sub.fallbackName), nameLengthMax),
+		ID:     clean(sub.student.id(), nameLengthMax),
+		Mail:   clean(sub.student.mail, nameLengthMax),
+		Source: clean(sub.source, sourceLengthMax),
 	}
-	note := e.problem
-	if e.submission != nil {
+	note := sub.problem
+	if sub.parsed != nil {
 		note = s.judge(&c)
 	}
 	notes := []string{clean(note, noteLengthMax)}
 	if c.row.Checked && c.challenge.ofCourse && s.hasOwn() {
 		notes = append(notes, say.Text("This challenge is the course's, not yours."))
 	}
-	if len(e.group) > 1 {
-		notes = append(notes, describeGroupSize(len(e.group)))
+	if len(sub.group) > 1 {
+		notes = append(notes, describeGroupSize(len(sub.group)))
 	}
-	if e.namesAnother() {
-		notes = append(notes, describeTypedName(e.typedName()))
+	if sub.typedNameDiffers() {
+		notes = append(notes, describeTypedName(sub.typedName()))
 	}
-	if e.isLate() {
+	if sub.isLate() {
 		notes = append(notes, markedLate)
 	}
 	c.row.Note = say.Sentences(notes...)
@@ -147,9 +147,9 @@ func (s *challenges) check(e entry) checked {
 const markedLate say.Text = "It is marked as late."
 
 // nameRows puts a student from the class list into each row for which no platform or form names one.
-func (r *roster) nameRows(results []checked) {
-	for i := range results {
-		c := &results[i]
+func (r *roster) nameRows(submissions []checked) {
+	for i := range submissions {
+		c := &submissions[i]
 		if !c.student.isZero() || len(c.match.students) != 1 || c.match.basis == basisTypedName {
 			continue
 		}
@@ -161,9 +161,9 @@ func (r *roster) nameRows(results []checked) {
 	}
 }
 
-func listUnreadable(results []checked) (list []table.Unreadable) {
-	for i, each := range results {
-		isOtherMember := i > 0 && results[i-1].key == each.key
+func listUnreadable(submissions []checked) (list []table.Unreadable) {
+	for i, each := range submissions {
+		isOtherMember := i > 0 && submissions[i-1].key == each.key
 		if (each.isUnreadable || each.isDamaged) && !isOtherMember {
 			list = append(list, table.Unreadable{Source: each.row.Source, Why: clean(each.problem, noteLengthMax)})
 		}
@@ -172,35 +172,35 @@ func listUnreadable(results []checked) (list []table.Unreadable) {
 }
 
 // judge finds the challenge and the outcome of a submission, and returns the row's note.
-func (s *challenges) judge(c *checked) say.Text {
-	sub, row := c.submission, &c.row
-	row.Challenge = sub.title
-	k, altered := s.find(sub)
+func (s *challengeSet) judge(c *checked) say.Text {
+	parsed, row := c.parsed, &c.row
+	row.Challenge = parsed.title
+	k, altered := s.find(parsed)
 	c.challenge = k
 	switch {
-	case sub.result == nil:
+	case parsed.result == nil:
 		return "This is a challenge, not a result: it contains no moves."
 	case k == nil:
-		row.Unknown, row.Script = true, sub.text
+		row.Unknown, row.Script = true, parsed.text
 		s.unknown++
 		if !s.hasOwn() {
 			return "Grading this result needs your challenge. Press “Choose your challenge”, or pass -challenge to the command."
 		}
 		return "Unknown challenge: it is not one of those given."
 	case altered:
-		row.Differences, row.Script = sub.Differences(k.Definition), k.scriptWith(sub.result)
+		row.Differences, row.Script = parsed.Differences(k.Definition), k.scriptWith(parsed.result)
 		return describeAlteration(row.Differences)
 	}
-	c.outcome = s.played.of(k.text)[keyOf(sub.result.Lines)]
-	row.Challenge, row.Script = s.label(k), k.scriptWith(sub.result)
+	c.outcome = s.played.of(k.text)[keyOf(parsed.result.Lines)]
+	row.Challenge, row.Script = s.label(k), k.scriptWith(parsed.result)
 	row.Checked, row.Solved, row.Moves = true, c.outcome.Solved, c.outcome.Moves
 	return c.outcome.Note
 }
 
-// namesAnother reports whether the name in a result fits nobody who has handed it in.
-func (e entry) namesAnother() bool {
-	fits := func(s student) bool { return s.mayBeCalled(e.typedName()) }
-	return !e.student.isZero() && !fits(e.student) && !slices.ContainsFunc(e.group, fits)
+// typedNameDiffers reports whether the name in a result fits nobody who has handed it in.
+func (sub submission) typedNameDiffers() bool {
+	fits := func(s student) bool { return s.mayBeCalled(sub.typedName()) }
+	return !sub.student.isZero() && !fits(sub.student) && !slices.ContainsFunc(sub.group, fits)
 }
 
 func describeGroupSize(size int) string { return say.Fill("Handed in by a group of {size}.", size) }
@@ -214,9 +214,9 @@ func describeAlteration(differences string) string {
 }
 
 // scriptWith returns a result with the teacher's words in place of the student's copy.
-func (k *known) scriptWith(result *script.Moves) string {
-	if k.forPlayers == "" {
-		k.forPlayers = k.challenge.Text()
+func (k *knownChallenge) scriptWith(result *script.Moves) string {
+	if k.playerText == "" {
+		k.playerText = k.challenge.Text()
 	}
-	return k.forPlayers + result.String() + "\n"
+	return k.playerText + result.String() + "\n"
 }

@@ -11,65 +11,65 @@ import (
 
 // checked is an entry with what became of it.
 type checked struct {
-	entry
+	submission
 	row       table.Row
-	challenge *known   // the one that it is meant for, even if it was altered; nil if that is unknown
-	outcome   *Outcome // nil unless the moves were played
+	challenge *knownChallenge // the one that it is meant for, even if it was altered; nil if that is unknown
+	outcome   *Outcome        // nil unless the moves were played
 	clues     []clue
 	match     match
 }
 
 // gradebook gives each student of a class a score for each challenge that was set.
 type gradebook struct {
-	class       *roster
-	assignments []assignment
-	isFilled    bool                // the teacher has chosen the columns, and gets their own file back
-	handedIn    [][]*checked        // by student
-	concerning  [][]*checked        // by student: what doesn't count for them, although a clue fits them
-	open        []*checked          // what could be anybody's
-	byPhrase    map[string]*checked // the first result that contains each phrase, by groupKey
-	seeds       map[solution][]int
+	roster       *roster
+	assignments  []assignment
+	isFilled     bool                // the teacher has chosen the columns, and gets their own file back
+	handedIn     [][]*checked        // by student
+	mentionedIn  [][]*checked        // by student: what doesn't count for them, although a clue fits them
+	unattributed []*checked          // what could be anybody's
+	byPhrase     map[string]*checked // the first result that contains each phrase, by groupKey
+	seeds        map[solution][]int
 }
 
 // assignment is a challenge that was set.
 type assignment struct {
-	*known
-	heading string
-	points  float64
-	column  int   // in the class list, or -1
-	rivals  []int // the columns with its title, if there are several
+	*knownChallenge
+	heading          string
+	points           float64
+	column           int   // in the class list, or -1
+	ambiguousColumns []int // the columns with its title, if there are several
 }
 
 // makeGradebook returns the gradebook of a class.
-func (r *reader) makeGradebook(k *roster, set *challenges, results []checked) *table.Gradebook {
+func (r *reader) makeGradebook(k *roster, set *challengeSet, submissions []checked) *table.Gradebook {
 	g := &gradebook{
-		class:      k,
-		isFilled:   slices.ContainsFunc(r.Fills, func(f table.Fill) bool { return f.Column != "" }),
-		handedIn:   make([][]*checked, len(k.students)),
-		concerning: make([][]*checked, len(k.students)),
-		byPhrase:   map[string]*checked{},
-		seeds:      map[solution][]int{},
+		roster:      k,
+		isFilled:    slices.ContainsFunc(r.Fills, func(f table.Fill) bool { return f.Column != "" }),
+		handedIn:    make([][]*checked, len(k.students)),
+		mentionedIn: make([][]*checked, len(k.students)),
+		byPhrase:    map[string]*checked{},
+		seeds:       map[solution][]int{},
 	}
 	book := &table.Gradebook{Columns: k.offerGradeColumns()}
 	for _, c := range set.list {
 		if c.ofCourse {
 			continue
 		}
-		a := assignment{known: c, heading: set.label(c), points: 1, column: -1}
+		a := assignment{knownChallenge: c, heading: set.label(c), points: 1, column: -1}
 		if !g.isFilled {
-			a.findColumn(k.class)
+			a.findColumn(k.classList)
 		}
 		g.assignments, book.Challenges = append(g.assignments, a), append(book.Challenges, a.heading)
 		book.Titles = append(book.Titles, set.label(c))
 	}
 	var problem error
 	if g.isFilled {
-		problem = g.takeFills(r.Fills)
+		problem = g.applyFills(r.Fills)
 	}
-	for i := range results {
-		if !results[i].isBlank {
-			g.handIn(&results[i])
-			listUpload(book, &results[i])
+	for i := range submissions {
+		if !submissions[i].isBlank {
+			g.handIn(&submissions[i])
+			listUpload(book, &submissions[i])
 		}
 	}
 	for i := range k.students {
@@ -97,14 +97,14 @@ func (g *gradebook) handIn(r *checked) {
 		}
 	}
 	for _, i := range r.match.others {
-		if len(g.concerning[i]) < notesPerKindMax && !slices.Contains(r.match.students, i) {
-			g.concerning[i] = append(g.concerning[i], r)
+		if len(g.mentionedIn[i]) < notesPerKindMax && !slices.Contains(r.match.students, i) {
+			g.mentionedIn[i] = append(g.mentionedIn[i], r)
 		}
 	}
-	if r.match.isOpen {
-		g.open = append(g.open, r)
+	if r.match.couldBeAnyone {
+		g.unattributed = append(g.unattributed, r)
 	}
-	if len(g.class.groupsOf) > 0 && r.isResult() {
+	if len(g.roster.groupsOf) > 0 && r.isResult() {
 		g.indexPhrases(r)
 	}
 }
@@ -137,18 +137,18 @@ func (r *checked) isQuiz() bool { return r.outcome != nil && r.outcome.HasSeed }
 
 // grade returns the row of a student.
 func (g *gradebook) grade(i int) table.Student {
-	s := g.class.students[i]
-	row := table.Student{Key: g.class.keyOf(i), Who: s.label(), ID: clean(cmp.Or(s.id(), s.mail), nameLengthMax)}
+	s := g.roster.students[i]
+	row := table.Student{Key: g.roster.keyOf(i), Who: s.label(), ID: clean(cmp.Or(s.id(), s.mail), nameLengthMax)}
 	var notes []string
 	var total float64
 	hasSolvedAll := true
 	for _, a := range g.assignments {
-		best, doubts := g.bestAttempt(i, a.known)
+		best, doubts := g.bestAttempt(i, a.knownChallenge)
 		earlier := g.earlierGrade(i, a)
 		score, remark := g.score(a, best, earlier)
 		points, _ := parseNumber(score, ".")
 		if score == earlier {
-			points = g.class.points(earlier)
+			points = g.roster.points(earlier)
 		}
 		row.Scores, total = append(row.Scores, score), total+points
 		hasSolvedAll = hasSolvedAll && best != nil && best.row.Solved
@@ -159,17 +159,17 @@ func (g *gradebook) grade(i int) table.Student {
 	if !hasSolvedAll {
 		notes = append(notes, g.describeOthers(i)...)
 	}
-	notes = append(notes, g.describeConcerning(i)...)
+	notes = append(notes, g.describeMentions(i)...)
 	row.HasResult = slices.ContainsFunc(g.handedIn[i], (*checked).isResult)
 	isUnmatched := func(r *checked) bool { return len(r.match.students) == 0 }
-	row.HasNothing = len(g.handedIn[i]) == 0 && !slices.ContainsFunc(g.concerning[i], isUnmatched)
-	if row.HasNothing && len(g.open) > 0 {
-		row.HasNothing, notes = false, append(notes, g.describeOpen())
+	row.HasNothing = len(g.handedIn[i]) == 0 && !slices.ContainsFunc(g.mentionedIn[i], isUnmatched)
+	if row.HasNothing && len(g.unattributed) > 0 {
+		row.HasNothing, notes = false, append(notes, g.describeUnattributed())
 	}
 	if note := g.describeGroupsResult(i); row.HasNothing && note != "" {
 		row.HasNothing, notes = false, append(notes, note)
 	}
-	row.HasNothing = row.HasNothing && len(g.concerning[i]) == 0 // They may be the partner of a classmate.
+	row.HasNothing = row.HasNothing && len(g.mentionedIn[i]) == 0 // They may be the partner of a classmate.
 	row.Total, row.NeedsLook = formatPoints(total), len(notes) > 0
 	if row.HasNothing {
 		notes = slices.Insert(notes, 0, say.Text("Handed in nothing."))
@@ -180,7 +180,7 @@ func (g *gradebook) grade(i int) table.Student {
 
 // earlierGrade returns the grade that an import of the gradebook would overwrite, or "". Moodle writes a dash for no grade.
 func (g *gradebook) earlierGrade(student int, a assignment) string {
-	if cell := g.class.rows[student].cell(a.column); cell != "-" && !g.isFilled {
+	if cell := g.roster.rows[student].cell(a.column); cell != "-" && !g.isFilled {
 		return clean(cell, nameLengthMax)
 	}
 	return ""
@@ -192,14 +192,14 @@ func (g *gradebook) score(a assignment, best *checked, earlier string) (score st
 	isSolved := best != nil && best.row.Solved
 	hasGrade := strings.Trim(earlier, "0.,% ") != ""
 	// Moodle's export doesn't state the maximum, so a letter or a percentage can't be compared with our points.
-	isIncomparable := g.class.isMoodle && hasGrade && g.class.points(earlier) == 0
-	mayBeHigher := g.class.points(earlier) > a.points || isIncomparable
-	platform := say.Verbatim(g.class.platform())
+	isIncomparable := g.roster.isMoodle && hasGrade && g.roster.points(earlier) == 0
+	mayBeHigher := g.roster.points(earlier) > a.points || isIncomparable
+	lms := say.Verbatim(g.roster.lms())
 	switch {
 	case hasGrade && !isSolved, mayBeHigher:
-		return earlier, say.Fill("The grade {grade} in {platform} stays.", say.Verbatim(earlier), platform)
-	case isSolved && earlier != "" && g.class.points(earlier) != a.points:
-		return formatPoints(a.points), say.Fill("This replaces the grade {grade} in {platform}.", say.Verbatim(earlier), platform)
+		return earlier, say.Fill("The grade {grade} in {platform} stays.", say.Verbatim(earlier), lms)
+	case isSolved && earlier != "" && g.roster.points(earlier) != a.points:
+		return formatPoints(a.points), say.Fill("This replaces the grade {grade} in {platform}.", say.Verbatim(earlier), lms)
 	case isSolved:
 		return formatPoints(a.points), ""
 	case best != nil || earlier != "":

@@ -17,7 +17,7 @@ var moodleGradeItem = regexp.MustCompile(`^([^:：]+[:：] ?)?(.*) \([^()]+\)$`)
 
 // findColumn finds the column of a platform's gradebook that has the challenge's title. Canvas's import will write into it, so the assignment takes
 // its heading and points. In Moodle, the teacher chooses where an import writes, and an export doesn't state the points.
-func (a *assignment) findColumn(k *class) {
+func (a *assignment) findColumn(k *classList) {
 	var found []int
 	for i, heading := range k.header {
 		ofCanvas, ofMoodle := canvasAssignment.FindStringSubmatch(heading), moodleGradeItem.FindStringSubmatch(heading)
@@ -30,14 +30,14 @@ func (a *assignment) findColumn(k *class) {
 	switch {
 	case len(found) == 0:
 	case len(found) > 1 && k.isCanvas:
-		a.rivals, a.heading = found, a.heading+" (new)" // Under the bare title, Canvas would write into the first of them.
+		a.ambiguousColumns, a.heading = found, a.heading+" (new)" // Under the bare title, Canvas would write into the first of them.
 	case k.isCanvas:
 		a.column, a.heading = found[0], k.header[found[0]]
 		if points, is := k.statedPoints(a.column); is {
 			a.points = points
 		}
 	case len(found) > 1:
-		a.rivals = found
+		a.ambiguousColumns = found
 	default:
 		a.column = found[0]
 	}
@@ -46,7 +46,7 @@ func (a *assignment) findColumn(k *class) {
 // csv returns the gradebook with the identifying columns of the class list. Canvas takes each further column for an assignment, unless its
 // heading is that of a total. So for Canvas there are no notes.
 func (g *gradebook) csv(book *table.Gradebook) string {
-	k := g.class
+	k := g.roster
 	kept := k.keptColumns()
 	var header []string
 	for _, i := range kept {
@@ -95,8 +95,8 @@ var defaultHeadings = [roleOther + 1]string{roleName: "name", roleFirstName: "na
 func (g *gradebook) isLeftOut(s table.Student) bool {
 	hasScore := slices.ContainsFunc(s.Scores, func(score string) bool { return score != "" })
 	knowsGrades := !slices.ContainsFunc(g.assignments, func(a assignment) bool { return a.column < 0 })
-	keepsNote := s.NeedsLook && g.class.isMoodle && knowsGrades
-	return g.class.platform() != "" && !hasScore && !keepsNote
+	keepsNote := s.NeedsLook && g.roster.isMoodle && knowsGrades
+	return g.roster.lms() != "" && !hasScore && !keepsNote
 }
 
 const exportAgain say.Text = "If you have changed a grade since you exported the class list, export it again. Otherwise the import undoes your change."
@@ -104,16 +104,16 @@ const exportAgain say.Text = "If you have changed a grade since you exported the
 // warnings returns what the teacher must know so that an import overwrites no grade by surprise. The advice here and in the manual is from
 // Canvas's gradebook_importer.rb, Moodle's load_data.php, importgradeslib.php and locallib.php, and D2L's "Importing grades".
 func (g *gradebook) warnings(book *table.Gradebook) (all []string) {
-	k := g.class
-	if k.platform() == "" {
+	k := g.roster
+	if k.lms() == "" {
 		all = append(all, say.Text("This new file is meant for the gradebooks of Canvas and Moodle. "+
 			"For any other system, or for Moodle's grading worksheet, choose a column to fill in your own file."))
 	}
 	for _, a := range g.assignments {
 		switch {
-		case a.rivals != nil:
+		case a.ambiguousColumns != nil:
 			all = append(all, say.Fill("Several columns are called “{title}”. Which is meant: {columns}? "+
-				"Choose it as the column to fill, or import the scores as a new column.", a.title, say.Alternatives(k.describeColumns(a.rivals))))
+				"Choose it as the column to fill, or import the scores as a new column.", a.title, say.Alternatives(k.describeColumns(a.ambiguousColumns))))
 		case a.points == 0:
 			all = append(all, say.Fill("“{title}” is worth 0 points in Canvas, so a solution gets 0. To give more, choose it as the column to fill, "+
 				"and choose the points.", a.title))
@@ -161,11 +161,11 @@ func (g *gradebook) fillWarnings(filled *table.Filled) []string {
 		all = append(all, say.Text("Your class list comes back as CSV in UTF-8, with the values of its cells, but no formats or formulas."))
 	}
 	var formulas []int
-	for _, row := range g.class.sheet {
+	for _, row := range g.roster.sheet {
 		formulas = append(formulas, row.formulas...)
 	}
 	if len(formulas) > 0 && len(filled.Changes) > 0 {
-		columns := say.List(g.class.describeColumns(union(formulas)))
+		columns := say.List(g.roster.describeColumns(union(formulas)))
 		all = append(all, say.Fill("The formulas in {columns} keep their old values. Any that depend on the new grades are out of date.", columns))
 	}
 	sums := map[int]float64{}
@@ -173,11 +173,11 @@ func (g *gradebook) fillWarnings(filled *table.Filled) []string {
 		if a.column < 0 {
 			continue
 		}
-		stated, isStated := g.class.statedPoints(a.column)
+		stated, isStated := g.roster.statedPoints(a.column)
 		fitted := sums[a.column] <= stated
 		sums[a.column] += a.points
 		if isStated && fitted && sums[a.column] > stated {
-			heading := say.Verbatim(g.class.label(a.column))
+			heading := say.Verbatim(g.roster.label(a.column))
 			all = append(all, say.Fill("You give more than the {points} that “{column}” is worth.", formatPoints(stated), heading))
 		}
 	}

@@ -16,7 +16,7 @@ const notesPerKindMax = 3
 
 // bestAttempt returns a student's best result for a challenge, or nil, and what the teacher should know. Among equals, it takes the one that raises
 // the fewest doubts. A doubt about who handed a result in is always returned.
-func (g *gradebook) bestAttempt(i int, c *known) (best *checked, doubts []string) {
+func (g *gradebook) bestAttempt(i int, c *knownChallenge) (best *checked, doubts []string) {
 	var all match
 	for _, r := range g.handedIn[i] {
 		if r.challenge != c || !r.isResult() {
@@ -29,12 +29,12 @@ func (g *gradebook) bestAttempt(i int, c *known) (best *checked, doubts []string
 		}
 		if len(all.doubts) < notesPerKindMax || best == r {
 			for _, doubt := range r.match.doubts {
-				all.doubt(doubt)
+				all.addDoubt(doubt)
 			}
 		}
 	}
 	if best != nil && g.hasNamesake(best, i) {
-		all.doubt(say.Text("Results under this name came with different ids or addresses."))
+		all.addDoubt(say.Text("Results under this name came with different ids or addresses."))
 	}
 	if g.mayHaveFailedLast(i, c) {
 		doubts = append(doubts, say.Text("Another attempt, which may be the last, doesn't solve it. The best one counts."))
@@ -44,7 +44,7 @@ func (g *gradebook) bestAttempt(i int, c *known) (best *checked, doubts []string
 
 // mayHaveFailedLast reports whether a student has solved a challenge, but may have failed at it afterwards. Only the results of one file are known
 // to be in order.
-func (g *gradebook) mayHaveFailedLast(i int, c *known) bool {
+func (g *gradebook) mayHaveFailedLast(i int, c *knownChallenge) bool {
 	hasSolved, endsSolved := false, map[string]bool{}
 	for _, r := range g.handedIn[i] {
 		if r.challenge == c && r.isResult() {
@@ -75,7 +75,7 @@ func (g *gradebook) describeSharedSeed(r *checked) []string {
 	var others []string
 	for _, i := range g.seeds[r.solution()] {
 		if !slices.Contains(r.match.students, i) && len(others) < notesPerKindMax {
-			others = append(others, g.class.students[i].label())
+			others = append(others, g.roster.students[i].label())
 		}
 	}
 	if len(others) == 0 {
@@ -100,7 +100,7 @@ func (g *gradebook) describeOthers(i int) (notes []string) {
 	hasResult := slices.ContainsFunc(g.handedIn[i], (*checked).isResult)
 	for _, r := range g.handedIn[i] {
 		isSet := r.isResult() && r.challenge != nil && !r.challenge.ofCourse
-		isPaperwork := hasResult && r.submission == nil && !r.mayHoldResult()
+		isPaperwork := hasResult && r.parsed == nil && !r.mayHoldResult()
 		switch {
 		case isSet || isPaperwork || len(notes) == notesPerKindMax:
 		case r.isResult():
@@ -112,40 +112,40 @@ func (g *gradebook) describeOthers(i int) (notes []string) {
 	return notes
 }
 
-// describeConcerning says what doesn't count for a student, although a clue fits them.
-func (g *gradebook) describeConcerning(i int) (notes []string) {
-	for _, r := range g.concerning[i] {
+// describeMentions says what doesn't count for a student, although a clue fits them.
+func (g *gradebook) describeMentions(i int) (notes []string) {
+	for _, r := range g.mentionedIn[i] {
 		if len(r.match.students) == 0 {
 			notes = append(notes, say.Fill("{source} may be this student's. {reason}", r.row.Source, say.Sentences(r.match.doubts...)))
 			continue
 		}
 		var names []string
 		for _, owner := range r.match.students {
-			names = append(names, g.class.students[owner].label())
+			names = append(names, g.roster.students[owner].label())
 		}
 		notes = append(notes, say.Fill("{source} names this student, but counts for {students}. If they worked together, give the result to all of them.", r.row.Source, say.List(names)))
 	}
 	return notes
 }
 
-// describeOpen returns the note for a student without a result, if some could be anybody's.
-func (g *gradebook) describeOpen() string {
-	if len(g.open) == 1 {
-		return say.Fill("No result was found, but it is unclear who handed in {source}.", g.open[0].row.Source)
+// describeUnattributed returns the note for a student without a result, if some could be anybody's.
+func (g *gradebook) describeUnattributed() string {
+	if len(g.unattributed) == 1 {
+		return say.Fill("No result was found, but it is unclear who handed in {source}.", g.unattributed[0].row.Source)
 	}
-	return say.Fill("No result was found, but it is unclear who handed in {count} of the uploads.", len(g.open))
+	return say.Fill("No result was found, but it is unclear who handed in {count} of the uploads.", len(g.unattributed))
 }
 
 // indexPhrases records the phrases of a result's path, row and signature that could be the name of a group. A number or a letter
 // counts only after a word such as "team".
 func (g *gradebook) indexPhrases(r *checked) {
 	const nameWordsMax = 6
-	for _, text := range []string{r.path, r.cells, r.typedName()} {
+	for _, text := range []string{r.path, r.unlabelledCells, r.typedName()} {
 		all := words(hanCharacter.ReplaceAllString(text[:min(len(text), scanBytesMax)], " $0 "))
 		for first := range all {
 			for end := first + 1; end <= min(first+nameWordsMax, len(all)); end++ {
 				phrase := strings.Join(all[first:end], "")
-				if len(phrase) >= lengthMin && strings.ContainsFunc(phrase, unicode.IsLetter) {
+				if len(phrase) >= idLengthMin && strings.ContainsFunc(phrase, unicode.IsLetter) {
 					key := groupKey(phrase)
 					g.byPhrase[key] = cmp.Or(g.byPhrase[key], r)
 				}
@@ -166,7 +166,7 @@ func groupKey(name string) string {
 // describeGroupsResult returns the note for a student without a result, if one names their group. Whether groups hand in together is
 // a guess, so the teacher must decide. It returns "" if no result does.
 func (g *gradebook) describeGroupsResult(student int) string {
-	for _, name := range g.class.groupsOf[student] {
+	for _, name := range g.roster.groupsOf[student] {
 		if r := g.byPhrase[groupKey(name)]; r != nil {
 			return say.Fill("No result was found, but {source} names this student's group, “{group}”.", r.row.Source, quoted(name))
 		}

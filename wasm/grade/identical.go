@@ -8,7 +8,7 @@ import (
 
 // solution is equal for results with the same moves, however they are spelt: "crash S2" is "crash 2".
 type solution struct {
-	challenge *known
+	challenge *knownChallenge
 	moves     string
 }
 
@@ -16,19 +16,19 @@ func (r *checked) solution() solution { return solution{r.challenge, r.outcome.S
 
 // markIdentical names the groups of solutions that have the same moves, and of quizzes that have the same seed. A group's name counts its rows,
 // and their names if some repeat: that is a student who has handed in twice, or a copy in which the name was left.
-func markIdentical(results []checked) {
+func markIdentical(submissions []checked) {
 	groups := map[solution][]*checked{}
 	var order []solution
-	for i := range results {
-		o := results[i].outcome
+	for i := range submissions {
+		o := submissions[i].outcome
 		if o == nil || !o.Solved && !o.HasSeed {
 			continue
 		}
-		s := results[i].solution()
+		s := submissions[i].solution()
 		if groups[s] == nil {
 			order = append(order, s)
 		}
-		groups[s] = append(groups[s], &results[i])
+		groups[s] = append(groups[s], &submissions[i])
 	}
 	order = slices.DeleteFunc(order, func(s solution) bool { return len(groups[s]) < 2 })
 	for i, s := range order {

@@ -12,8 +12,8 @@ import (
 
 // The words with which the fragments of links begin.
 const (
-	resultWord = link.ResultWord
-	lessonWord = link.LessonWord
+	resultPrefix = link.ResultWord
+	lessonPrefix = link.LessonWord
 )
 
 const (
@@ -23,21 +23,21 @@ const (
 	unpackedBytesMax = 64 << 10
 )
 
-// unpacked is the script in a link, or the reason why there is none.
-type unpacked struct {
-	text string
-	err  error
-	head string // the link up to the first character that links don't have
-	cost int    // how many bytes may have been unpacked
+// foundScript is the script in a link, or the reason why there is none.
+type foundScript struct {
+	text      string
+	err       error
+	linkStart string // the link up to the first character that links don't have
+	cost      int    // how many bytes may have been unpacked
 }
 
 // name returns the name in a result, or "".
-func (l unpacked) name() string {
-	sub, err := parseSubmission(l.text)
-	if err != nil || sub.result == nil {
+func (l foundScript) name() string {
+	parsed, err := parseScript(l.text)
+	if err != nil || parsed.result == nil {
 		return ""
 	}
-	return sub.result.Name
+	return parsed.result.Name
 }
 
 var proofpointLink = regexp.MustCompile(`proofpoint\.com/v2/url\?u=[\w.-]+`)
@@ -55,21 +55,21 @@ const libreOfficeFragmentLength = 255
 
 // findLinks unpacks the links in a text whose fragments begin with a word. A link ends where its own length says, so text
 // may follow directly. It stops after twice linksMax links: HTML has each link twice.
-func findLinks(text, word string) (list []unpacked) {
+func findLinks(text, prefix string) (list []foundScript) {
 	text = withoutProofpoint(link.JoinLines(text))
-	for start := link.Index(text, word, 0); start >= 0 && len(list) <= 2*linksMax; {
-		next := link.Index(text, word, start+len(word))
+	for start := link.Index(text, prefix, 0); start >= 0 && len(list) <= 2*linksMax; {
+		next := link.Index(text, prefix, start+len(prefix))
 		end := min(len(text), start+fragmentBytesMax)
 		if next >= 0 {
 			end = min(end, next)
 		}
-		list, start = append(list, unpack(text[start:end], word)), next
+		list, start = append(list, unpack(text[start:end], prefix)), next
 	}
 	return list
 }
 
-func unpack(fragment, word string) (l unpacked) {
-	if word == resultWord {
+func unpack(fragment, prefix string) (l foundScript) {
+	if prefix == resultPrefix {
 		l.text, l.err = link.UnwrapResult(fragment)
 	} else {
 		l.text, _, l.err = link.UnwrapLesson(fragment)
@@ -78,22 +78,24 @@ func unpack(fragment, word string) (l unpacked) {
 	if errors.Is(l.err, link.ErrContentTooLong) {
 		l.cost = unpackedBytesMax
 	}
-	l.head, _, _ = strings.Cut(link.Leading(fragment), "...")
-	if l.err != nil && len(l.head) == libreOfficeFragmentLength {
+	l.linkStart, _, _ = strings.Cut(link.Leading(fragment), "...")
+	if l.err != nil && len(l.linkStart) == libreOfficeFragmentLength {
 		l.err = say.Error("LibreOffice cuts a hyperlink at 255 characters when it saves as .xlsx; save the original spreadsheet as .ods")
 	}
 	return l
 }
 
-func hasLink(text, word string) bool { return link.Index(link.JoinLines(text), word, 0) >= 0 }
+func hasLink(text, prefix string) bool { return link.Index(link.JoinLines(text), prefix, 0) >= 0 }
 
 // withoutRepeats removes second copies of a result, and the shortened form in which programs show a link next to its address.
-func withoutRepeats(links []unpacked) (list []unpacked) {
+func withoutRepeats(links []foundScript) (list []foundScript) {
 	for _, l := range links {
-		isSame := func(other unpacked) bool { return other.text == l.text }
-		isFullForm := func(other unpacked) bool { return other.err == nil && strings.HasPrefix(other.head, l.head) }
+		isSame := func(other foundScript) bool { return other.text == l.text }
+		isFullForm := func(other foundScript) bool {
+			return other.err == nil && strings.HasPrefix(other.linkStart, l.linkStart)
+		}
 		repeats := l.err == nil && slices.ContainsFunc(list, isSame)
-		shortens := l.err != nil && l.head != "" && slices.ContainsFunc(links, isFullForm)
+		shortens := l.err != nil && l.linkStart != "" && slices.ContainsFunc(links, isFullForm)
 		if !repeats && !shortens {
 			list = append(list, l)
 		}

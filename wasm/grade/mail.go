@@ -15,12 +15,12 @@ func (c *collector) addMail(content []byte, depth int) (isMail bool, err error) 
 	}
 	messages, isWhole := mail.Read(content)
 	for i, m := range messages {
-		e := c.file
-		e.student = student{name: m.Name, mail: m.Address}
+		sub := c.template
+		sub.student = student{name: m.Name, mail: m.Address}
 		if len(messages) > 1 {
-			e.source = say.Fill("{file}, message {number}", say.Verbatim(e.path), i+1)
+			sub.source = say.Fill("{file}, message {number}", say.Verbatim(sub.path), i+1)
 		}
-		c.addMessage(e, m, depth)
+		c.addMessage(sub, m, depth)
 	}
 	if !isWhole {
 		err = say.Error("it has too many parts, and the last ones were not read")
@@ -29,32 +29,32 @@ func (c *collector) addMail(content []byte, depth int) (isMail bool, err error) 
 }
 
 // addMessage adds the results in one message. Attachments without one get an entry only if the message has none.
-func (c *collector) addMessage(e entry, m *mail.Message, depth int) {
+func (c *collector) addMessage(sub submission, m *mail.Message, depth int) {
 	var texts []string
-	var attached []entry
+	var attached []submission
 	for _, part := range m.Parts {
 		switch {
 		case part.FileName != "":
-			attached = append(attached, c.collect(Text(e.path+"/"+path.Base(part.FileName), string(part.Content)), depth+1)...)
+			attached = append(attached, c.collect(Text(sub.path+"/"+path.Base(part.FileName), string(part.Content)), depth+1)...)
 		case part.IsHTML:
 			texts = append(texts, markupText(fromDamagedUTF8(part.Content)))
 		default:
 			texts = append(texts, fromDamagedUTF8(part.Content))
 		}
 	}
-	hasResult := slices.ContainsFunc(attached, entry.isResult) || slices.ContainsFunc(texts, isResultCell)
+	hasResult := slices.ContainsFunc(attached, submission.isResult) || slices.ContainsFunc(texts, isResultCell)
 	// A reply quotes the link to the challenge, which matters only if there is nothing else.
-	hasEntry := false
+	hasSubmission := false
 	if len(attached) == 0 || slices.ContainsFunc(texts, isResultCell) {
-		hasEntry = c.addTexts(e, texts...)
+		hasSubmission = c.addTexts(sub, texts...)
 	}
 	for _, each := range attached {
-		each.student, each.mailPath = e.student, e.path
+		each.student, each.mailPath = sub.student, sub.path
 		if each.isResult() || each.isDamaged || !hasResult {
-			c.entries = append(c.entries, each)
+			c.submissions = append(c.submissions, each)
 		}
 	}
-	if !hasEntry && len(attached) == 0 {
-		c.addProblem(e, "The mail holds no result, and no link to one.")
+	if !hasSubmission && len(attached) == 0 {
+		c.addProblem(sub, "The mail holds no result, and no link to one.")
 	}
 }

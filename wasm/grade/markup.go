@@ -88,7 +88,7 @@ func (t tag) number(name string, otherwise int) int {
 func (t tag) content() string {
 	text := t.text
 	for _, a := range t.attributes {
-		if hasLink(a.Val, resultWord) || hasLink(a.Val, lessonWord) {
+		if hasLink(a.Val, resultPrefix) || hasLink(a.Val, lessonPrefix) {
 			text = " " + a.Val + " " + text
 		}
 	}
@@ -122,7 +122,7 @@ func htmlSheets(markup string) ([]sheet, error) {
 		case "/table":
 			depth = max(depth-1, 0)
 		case "table":
-			if depth == 0 && len(starts) < entriesMax {
+			if depth == 0 && len(starts) < itemsMax {
 				starts = append(starts, t.offset)
 			}
 			depth++
@@ -136,7 +136,7 @@ func htmlSheets(markup string) ([]sheet, error) {
 	for i, end := range append(starts[1:len(starts):len(starts)], len(markup)) {
 		part := markup[starts[i]:end]
 		rows, err := markupRows(part, "tr", "td", "th")
-		if err != nil || rows == nil && hasLink(markupText(part), resultWord) {
+		if err != nil || rows == nil && hasLink(markupText(part), resultPrefix) {
 			return nil, err
 		}
 		if err := list.add(rows); err != nil {
@@ -189,7 +189,7 @@ func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 	if b.cells > cellsMax {
 		return nil, tooManyCellsError()
 	}
-	if hasLink(outside.String(), resultWord) {
+	if hasLink(outside.String(), resultPrefix) {
 		return nil, nil
 	}
 	return b.rows, nil

@@ -37,17 +37,17 @@ var (
 	receiptLine = regexp.MustCompile(`^[^:：\n]+[:：]\s*(.+?)\s*\(([^()\n]+)\)`)
 )
 
-// upload says where a platform names the uploader in a path.
-type upload struct {
+// uploaderSpan says where a platform names the uploader in a path.
+type uploaderSpan struct {
 	start, end int
 	isRecorded bool // a receipt or metadata has the students
 }
 
 // uploadersAt returns the students who uploaded a file or a folder, and the name of their platform. The path has no other uploader in it.
-func (r *reader) uploadersAt(name string) (students []student, platform string, where upload) {
+func (r *reader) uploadersAt(name string) (students []student, lms string, where uploaderSpan) {
 	folder, base := path.Split(name)
 	if students, is := r.metadata[name]; is {
-		return students, "Gradescope", upload{len(folder), len(name), true}
+		return students, "Gradescope", uploaderSpan{len(folder), len(name), true}
 	}
 	if !strings.Contains(base, "_") && !strings.Contains(base, " - ") { // No pattern fits, and trying them is slow.
 		return nil, "", where
@@ -65,7 +65,7 @@ func (r *reader) uploadersAt(name string) (students []student, platform string, 
 			receipt = []student{read(match)}
 		}
 		if (students == nil || end < where.end) && !receipt[0].isZero() {
-			students, platform, where = receipt, of, upload{len(folder), end, isRecorded}
+			students, lms, where = receipt, of, uploaderSpan{len(folder), end, isRecorded}
 		}
 	}
 	try(canvasPath, "Canvas", studentOfCanvas)
@@ -73,7 +73,7 @@ func (r *reader) uploadersAt(name string) (students []student, platform string, 
 	try(moodlePath, "Moodle", func(match []string) student { return student{name: match[1], number: match[2]} })
 	try(brightspacePath, "Brightspace", func(match []string) student { return student{name: match[2], number: match[1]} })
 	try(blackboardPath, "Blackboard", func(match []string) student { return student{ids: []string{match[1]}} })
-	return students, platform, where
+	return students, lms, where
 }
 
 func studentOfCanvas(match []string) student {
@@ -86,54 +86,54 @@ func studentOfCanvas(match []string) student {
 }
 
 // attribute gives each entry the student who uploaded it. An upload of a group gets an entry for each member.
-func (r *reader) attribute(entries []entry) (attributed []entry) {
-	teachers := r.teachersPath(entries)
-	for _, e := range entries {
-		e.sender = e.student
-		e.group, e.platform, e.upload = r.uploadersBelow(teachers, e)
-		if e.group == nil {
-			attributed = append(attributed, e)
+func (r *reader) attribute(submissions []submission) (attributed []submission) {
+	teachers := r.teachersPath(submissions)
+	for _, sub := range submissions {
+		sub.sender = sub.student
+		sub.group, sub.lms, sub.uploaderSpan = r.uploadersBelow(teachers, sub)
+		if sub.group == nil {
+			attributed = append(attributed, sub)
 			continue
 		}
-		r.note(table.AboutPlatform, false, say.Fill("The students' names come from {platform}.", e.platform))
-		for _, e.student = range e.group {
-			attributed = append(attributed, e)
+		r.note(table.AboutPlatform, false, say.Fill("The students' names come from {platform}.", sub.lms))
+		for _, sub.student = range sub.group {
+			attributed = append(attributed, sub)
 		}
 	}
 	return attributed
 }
 
 // uploadersBelow is like uploadersAt for the outermost part of an entry's path that has any. It skips the parts of a path that ends in a slash.
-func (r *reader) uploadersBelow(skipped string, e entry) (students []student, platform string, where upload) {
-	outer := cmp.Or(e.mailPath, e.path) + "/" // The sender of a mail chooses the names of its attachments.
+func (r *reader) uploadersBelow(skipped string, sub submission) (students []student, lms string, where uploaderSpan) {
+	outer := cmp.Or(sub.mailPath, sub.path) + "/" // The sender of a mail chooses the names of its attachments.
 	if !strings.HasPrefix(outer, skipped) {
 		skipped = ""
 	}
 	for end := max(len(skipped), 1); end < len(outer) && students == nil; end++ {
 		if outer[end] == '/' {
-			students, platform, where = r.uploadersAt(outer[:end])
+			students, lms, where = r.uploadersAt(outer[:end])
 		}
 	}
-	return students, platform, where
+	return students, lms, where
 }
 
 // teachersPath returns the parts of the path that all results share, with a slash at the end. If the results have only one author, they may all
 // be in one upload, and it returns "".
-func (r *reader) teachersPath(entries []entry) string {
-	results := slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.isResult() })
+func (r *reader) teachersPath(submissions []submission) string {
+	results := slices.DeleteFunc(slices.Clone(submissions), func(sub submission) bool { return !sub.isResult() })
 	if len(results) == 0 {
 		return ""
 	}
 	shared := results[0].path + "/"
-	for _, e := range results {
-		for !strings.HasPrefix(e.path+"/", shared) {
+	for _, sub := range results {
+		for !strings.HasPrefix(sub.path+"/", shared) {
 			shared, _ = path.Split(shared[:len(shared)-1])
 		}
 	}
 	firstAuthor := ""
-	for _, e := range results {
-		author := cmp.Or(e.student.String(), e.typedName())
-		if students, _, _ := r.uploadersBelow(shared, e); students != nil {
+	for _, sub := range results {
+		author := cmp.Or(sub.student.String(), sub.typedName())
+		if students, _, _ := r.uploadersBelow(shared, sub); students != nil {
 			author = students[0].String() + students[0].id()
 		}
 		firstAuthor = cmp.Or(firstAuthor, author)
@@ -144,20 +144,20 @@ func (r *reader) teachersPath(entries []entry) string {
 	return ""
 }
 
-// withoutPaperwork removes the files that a platform has added and that hold no result. A receipt stays if it is all that a student has handed in.
-func withoutPaperwork(entries []entry) (rest []entry) {
+// withoutLMSFiles removes the files that a platform has added and that hold no result. A receipt stays if it is all that a student has handed in.
+func withoutLMSFiles(submissions []submission) (rest []submission) {
 	hasUpload, hasBrightspace := map[string]bool{}, false
-	for _, e := range entries {
-		hasBrightspace = hasBrightspace || e.platform == "Brightspace"
-		if !e.isReceipt {
-			hasUpload[e.student.id()] = true
+	for _, sub := range submissions {
+		hasBrightspace = hasBrightspace || sub.lms == "Brightspace"
+		if !sub.isReceipt {
+			hasUpload[sub.student.id()] = true
 		}
 	}
-	for _, e := range entries {
-		isIndex := hasBrightspace && e.platform == "" && path.Base(e.path) == "index.html"
-		isPaperwork := isIndex || e.isReceipt && hasUpload[e.student.id()]
-		if e.submission != nil || !isPaperwork {
-			rest = append(rest, e)
+	for _, sub := range submissions {
+		isIndex := hasBrightspace && sub.lms == "" && path.Base(sub.path) == "index.html"
+		isPaperwork := isIndex || sub.isReceipt && hasUpload[sub.student.id()]
+		if sub.parsed != nil || !isPaperwork {
+			rest = append(rest, sub)
 		}
 	}
 	return rest

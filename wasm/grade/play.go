@@ -33,14 +33,14 @@ func (p Played) of(script string) map[string]*Outcome {
 }
 
 // playAll finds the outcome of each result that counts. It plays the same moves only once.
-func (s *challenges) playAll(entries []entry, each func(count int, play func(index int))) {
+func (s *challengeSet) playAll(submissions []submission, each func(count int, play func(index int))) {
 	var plays []func()
-	for _, e := range entries {
-		if e.submission == nil || e.isChallenge() {
+	for _, sub := range submissions {
+		if sub.parsed == nil || sub.isChallenge() {
 			continue
 		}
-		moves := e.submission.result.Lines
-		if k, altered := s.find(e.submission); k != nil && !altered && s.played.of(k.text)[keyOf(moves)] == nil {
+		moves := sub.parsed.result.Lines
+		if k, altered := s.find(sub.parsed); k != nil && !altered && s.played.of(k.text)[keyOf(moves)] == nil {
 			o := &Outcome{}
 			s.played.of(k.text)[keyOf(moves)] = o
 			plays = append(plays, func() { *o = *k.play(moves) })
@@ -58,7 +58,7 @@ func (s *challenges) playAll(entries []entry, each func(count int, play func(ind
 func keyOf(moves []string) string { return strings.Join(moves, "\n") }
 
 // play plays moves on the teacher's challenge. It changes nothing, so several calls can run at once.
-func (k *known) play(moves []string) *Outcome {
+func (k *knownChallenge) play(moves []string) *Outcome {
 	a, err := k.challenge.Replay(moves)
 	o := &Outcome{}
 	if a != nil {

@@ -47,7 +47,7 @@ func parseNumber(text, decimalSign string) (float64, bool) {
 }
 
 // points returns the value of a cell of the class list, or 0 if it is no number.
-func (k *class) points(cell string) float64 {
+func (k *classList) points(cell string) float64 {
 	value, _ := parseNumber(cell, k.decimalSign)
 	return value
 }
@@ -75,7 +75,7 @@ func findDecimalSign(rows sheet) string {
 
 // statedPoints returns what a column is worth according to the class list: in a row such as "Points Possible", in its heading, or in a next
 // column such as "Maximum Grade".
-func (k *class) statedPoints(column int) (points float64, isStated bool) {
+func (k *classList) statedPoints(column int) (points float64, isStated bool) {
 	if points, is := parseNumber(k.pointsRow.cell(column), k.decimalSign); is {
 		return points, true
 	}

@@ -17,16 +17,16 @@ type reader struct {
 	unreadLists []File // those that listedNames has yet to read
 	listed      []string
 
-	notes   []table.Note
-	columns []string        // those among which the teacher can choose
-	chosen  map[string]bool // the settings that have named a column
+	notes          []table.Note
+	columns        []string        // those among which the teacher can choose
+	matchedChoices map[string]bool // the settings that have named a column
 }
 
 // notesMax limits the notes of each kind. Each of a thousand files could have its own.
 const notesMax = 10
 
 func newReader(s table.Settings) *reader {
-	return &reader{Settings: s, metadata: map[string][]student{}, chosen: map[string]bool{"": true}}
+	return &reader{Settings: s, metadata: map[string][]student{}, matchedChoices: map[string]bool{"": true}}
 }
 
 // listedNames returns the names in whatever may be the class list. Few archives need them, so it reads them on demand. It skips a file whose own
@@ -47,24 +47,24 @@ func (r *reader) listedNames() []string {
 }
 
 // collectAll returns the entries of all files, in the order of their names.
-func (r *reader) collectAll(files []File) (entries []entry) {
+func (r *reader) collectAll(files []File) (submissions []submission) {
 	byName := func(a, b File) int { return cmp.Compare(a.Name, b.Name) }
 	for _, f := range slices.SortedStableFunc(slices.Values(files), byName) {
-		entries = append(entries, r.collect(f, 0)...)
+		submissions = append(submissions, r.collect(f, 0)...)
 	}
-	setKeys(entries)
-	return withoutPaperwork(r.attribute(entries))
+	setKeys(submissions)
+	return withoutLMSFiles(r.attribute(submissions))
 }
 
 // setKeys numbers the entries that have the same source.
-func setKeys(entries []entry) {
+func setKeys(submissions []submission) {
 	counts := map[string]int{}
-	for i := range entries {
-		e := &entries[i]
-		e.key = clean(e.source, keyLengthMax)
-		counts[e.key]++
-		if count := counts[e.key]; count > 1 {
-			e.key = say.Fill("{source}, result {number}", e.key, count)
+	for i := range submissions {
+		sub := &submissions[i]
+		sub.key = clean(sub.source, keyLengthMax)
+		counts[sub.key]++
+		if count := counts[sub.key]; count > 1 {
+			sub.key = say.Fill("{source}, result {number}", sub.key, count)
 		}
 	}
 }
@@ -88,7 +88,7 @@ func (r *reader) note(about table.Topic, asks bool, text string) {
 // checkChoices returns an error if the teacher has named a column that no sheet has.
 func (r *reader) checkChoices() error {
 	for _, choice := range []string{r.NameColumn, r.IDColumn} {
-		if !r.chosen[choice] {
+		if !r.matchedChoices[choice] {
 			return say.Error("no sheet with results has the column “{column}” (columns found: {columns})", clean(choice, nameLengthMax), cmp.Or(strings.Join(r.columns, ", "), say.Text("none")))
 		}
 	}

@@ -9,17 +9,17 @@ import (
 
 // roster finds the students of a class by their addresses, ids, names and groups. The values are indexes of students, in ascending order.
 type roster struct {
-	*class
-	byMail   index
-	byID     index // also by the part of an address before the @, which is often the user name
-	byNumber index // by Moodle's number for a participant
-	byName   index // by nameKeys
-	byWord   index
-	groups   map[string]clue     // by the words of their names, run together
-	groupsOf map[int][]string    // each student's groups as the class list spells them, also of those that are too large for a team
-	scanned  map[string][]clue   // caches scanAll
-	spelt    map[string]spelling // caches withSpelling
-	closest  map[string]likeness // caches likenessOf
+	*classList
+	byMail    index
+	byID      index // also by the part of an address before the @, which is often the user name
+	byNumber  index // by Moodle's number for a participant
+	byName    index // by nameKeys
+	byWord    index
+	groups    map[string]clue     // by the words of their names, run together
+	groupsOf  map[int][]string    // each student's groups as the class list spells them, also of those that are too large for a team
+	scanned   map[string][]clue   // caches scanAll
+	spellings map[string]spelling // caches withSpelling
+	closest   map[string]likeness // caches likenessOf
 
 	wordsByFirstByte [256][]string
 }
@@ -76,19 +76,19 @@ func overlap(a, b []int) bool { return len(intersection(a, b)) > 0 }
 // participant matches the identifier in Moodle's grading worksheet, such as "Participant 17".
 var participant = regexp.MustCompile(`^(?:\p{Lu}\D{5,}|\p{Lo}{3,} ?)(\d+)$`)
 
-func newRoster(k *class) *roster {
+func newRoster(k *classList) *roster {
 	r := &roster{
-		class:    k,
-		byMail:   index{},
-		byID:     index{},
-		byNumber: index{},
-		byName:   index{},
-		byWord:   index{},
-		groups:   map[string]clue{},
-		groupsOf: map[int][]string{},
-		scanned:  map[string][]clue{},
-		spelt:    map[string]spelling{},
-		closest:  map[string]likeness{},
+		classList: k,
+		byMail:    index{},
+		byID:      index{},
+		byNumber:  index{},
+		byName:    index{},
+		byWord:    index{},
+		groups:    map[string]clue{},
+		groupsOf:  map[int][]string{},
+		scanned:   map[string][]clue{},
+		spellings: map[string]spelling{},
+		closest:   map[string]likeness{},
 	}
 	for i, s := range k.students {
 		r.byMail.add(i, strings.ToLower(s.mail))
@@ -158,7 +158,7 @@ func (r *roster) addGroups(column int) {
 		if !hasGroups && !groupName.MatchString(strings.Join(words(name), " ")) {
 			continue
 		}
-		if len(name) < lengthMin || !strings.ContainsFunc(name, unicode.IsLetter) {
+		if len(name) < idLengthMin || !strings.ContainsFunc(name, unicode.IsLetter) {
 			name = r.label(column) + " " + name // as in "Group 3"
 		}
 		key := strings.Join(words(name), "")

@@ -85,7 +85,7 @@ type spelling struct {
 
 // withSpelling is like withName, but a name is only exact if its accents and spaces fit, too.
 func (r *roster) withSpelling(name string) (list []int, isExact bool) {
-	if known, is := r.spelt[name]; is {
+	if known, is := r.spellings[name]; is {
 		return known.students, known.isExact
 	}
 	list, isExact = r.withName(name)
@@ -96,11 +96,11 @@ func (r *roster) withSpelling(name string) (list []int, isExact bool) {
 			list = alike
 		}
 	}
-	r.spelt[name] = spelling{list, isExact}
+	r.spellings[name] = spelling{list, isExact}
 	return list, isExact
 }
 
 func (r *roster) withWord(word string) []int { return r.byWord.find(words(word)...) }
 
-// isListed reports whether a word is in a student's name, and more than an ASCII initial.
-func (r *roster) isListed(word string) bool { return len(word) > 1 && len(r.withWord(word)) > 0 }
+// isNameWord reports whether a word is in a student's name, and more than an ASCII initial.
+func (r *roster) isNameWord(word string) bool { return len(word) > 1 && len(r.withWord(word)) > 0 }

@@ -24,7 +24,7 @@ func (c *columns) secondList() int {
 		isNamePart := c.roles[i].isName() && slices.Index(c.roles, c.roles[i]) == i
 		mayBeStudents := i > first+1 && (isApart || !isNamePart && !isAboutOthers(c.heading(i)))
 		hasIDs := slices.ContainsFunc(ids, func(id int) bool { return id >= i-2 && id <= i+2 })
-		hasNames := mayBeStudents && c.withValue(i).mostly(i, isName) && c.namesOthers(first, i)
+		hasNames := mayBeStudents && c.withValue(i).mostly(i, isName) && c.hasOtherPeople(first, i)
 		hasOtherIDs := hasNames && hasIDs || len(names) == 0 && slices.Contains(ids, i)
 		isRepeated := slices.ContainsFunc(append(names, first), func(earlier int) bool { return c.repeats(earlier, i) })
 		if hasOtherIDs || isRepeated || c.haveFullNames(first, i) {
@@ -43,7 +43,7 @@ func (c *columns) haveFullNames(first, second int) bool {
 	others := slices.DeleteFunc(slices.Clone(rows), func(row sheetRow) bool {
 		return !areAlike || !areTwoPeople(row.cell(first), row.cell(second), roleOf(c.heading(second)) == roleName)
 	})
-	return 2*len(others) > len(rows) && c.namesOthers(first, second)
+	return 2*len(others) > len(rows) && c.hasOtherPeople(first, second)
 }
 
 // areTwoPeople reports whether two cells are full names in one script, without a word in common.
@@ -74,7 +74,7 @@ func (c *columns) similarIDs(first int) []int {
 		return mayIdentify && c.withValue(i).mostly(i, func(cell string) bool {
 			isID := r == c.roles[first] || c.roles[first] == roleID && looksLikeLogin(cell)
 			return isID && !isListed[cell] && isUsual[shape(cell)]
-		}) && c.namesOthers(first, i)
+		}) && c.hasOtherPeople(first, i)
 	})
 }
 
@@ -93,11 +93,11 @@ func (c *columns) repeats(first, second int) bool {
 	next := func(i int) string { return remark.ReplaceAllString(c.heading(i+1), "") }
 	haveOwnGrades := next(first) != "" && next(first) == next(second) && !roleOf(next(first)).identifies() // "HW (Mon)" and "HW (Thu)"
 	isSynonym := c.roles[first] == c.roles[second] && (isSame(-1) || isSame(1) || haveOwnGrades)
-	return second > first+1 && (isSame(0) || isSynonym) && c.namesOthers(first, second)
+	return second > first+1 && (isSame(0) || isSynonym) && c.hasOtherPeople(first, second)
 }
 
-// namesOthers reports whether most cells of the second column differ from the first, and from each other. A tutor's name repeats.
-func (c *columns) namesOthers(first, second int) bool {
+// hasOtherPeople reports whether most cells of the second column differ from the first, and from each other. A tutor's name repeats.
+func (c *columns) hasOtherPeople(first, second int) bool {
 	rows := c.withValue(second).rows
 	others := map[string]bool{}
 	for _, row := range rows {

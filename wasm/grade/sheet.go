@@ -70,16 +70,16 @@ func (r sheetRow) filled(columns []int) (cells []string) {
 func (r sheetRow) nameInResult() string {
 	cell := r.cell(slices.IndexFunc(r.cells, isResultCell))
 	if filekind.IsScript(cell) {
-		return unpacked{text: cell}.name()
+		return foundScript{text: cell}.name()
 	}
-	if links := findLinks(cell[:min(len(cell), unpackedBytesMax/16)], resultWord); len(links) > 0 {
+	if links := findLinks(cell[:min(len(cell), unpackedBytesMax/16)], resultPrefix); len(links) > 0 {
 		return links[0].name()
 	}
 	return ""
 }
 
 func isResultCell(cell string) bool {
-	return hasLink(cell, resultWord) || filekind.IsScript(cell) || pastedResults(cell) != nil
+	return hasLink(cell, resultPrefix) || filekind.IsScript(cell) || pastedResults(cell) != nil
 }
 
 // sheetBuilder collects cells, and leaves out empty rows.
@@ -135,7 +135,7 @@ func (b *sheetBuilder) markFormula(row, column int) {
 
 // sheetsWithResults returns the tables of a text that has results in them, and nil for any other.
 func sheetsWithResults(name, text string) ([]sheet, error) {
-	if !hasLink(text, resultWord) && !strings.Contains(text, "glassraft 1") {
+	if !hasLink(text, resultPrefix) && !strings.Contains(text, "glassraft 1") {
 		return nil, nil
 	}
 	isNamedSo := !isMarkup(text) && slices.Contains([]string{".csv", ".tsv", ".tab"}, strings.ToLower(path.Ext(name)))
@@ -170,18 +170,18 @@ func looksLikeSheet(rows []sheetRow) bool {
 // separators are those among which parseCSV guesses. Names have commas more often than semicolons, so the earlier one wins a tie.
 const separators = "\t;,|"
 
-// layout says how a text is written as CSV.
-type layout struct {
+// csvLayout says how a text is written as CSV.
+type csvLayout struct {
 	separator byte
 	start     int // the offset of the first row
 }
 
 // parseCSV parses CSV. Unless a first line like sep=; names the separator, it is the one that gives the most regular table.
-func parseCSV(text string) (best sheet, l layout, err error) {
+func parseCSV(text string) (best sheet, l csvLayout, err error) {
 	first, rest, _ := strings.Cut(text, "\n")
 	if named, is := strings.CutPrefix(strings.ToLower(strings.Trim(first, "\"\r ")), "sep="); is && named != "" {
 		rows, _, err := splitRows(rest, named[0])
-		return rows, layout{named[0], len(text) - len(rest)}, err
+		return rows, csvLayout{named[0], len(text) - len(rest)}, err
 	}
 	var bestScore int
 	for _, separator := range []byte(separators) {

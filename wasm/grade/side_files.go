@@ -6,12 +6,12 @@ import (
 )
 
 // withoutSideFiles removes what no student has handed in: a copy of the class list, and an empty file that comes with every student's upload.
-func (r *reader) withoutSideFiles(k *class, results []checked) []checked {
-	if !slices.ContainsFunc(results, checked.isResult) {
-		return results // The empty files may be the uploads.
+func (r *reader) withoutSideFiles(k *classList, submissions []checked) []checked {
+	if !slices.ContainsFunc(submissions, checked.isResult) {
+		return submissions // The empty files may be the uploads.
 	}
 	uploaders, owners := map[int]bool{}, map[string][]int{}
-	for _, each := range results {
+	for _, each := range submissions {
 		for _, i := range each.match.students {
 			uploaders[i] = true
 			if name := path.Base(each.path); !each.isResult() {
@@ -23,14 +23,14 @@ func (r *reader) withoutSideFiles(k *class, results []checked) []checked {
 	for name, students := range owners {
 		isEverywhere[name] = len(uploaders) > 1 && len(union(students)) == len(uploaders)
 	}
-	return slices.DeleteFunc(results, func(each checked) bool {
+	return slices.DeleteFunc(submissions, func(each checked) bool {
 		isFromPlatform := each.isEmpty && isEverywhere[path.Base(each.path)]
-		return isFromPlatform || len(each.match.students) == 0 && r.listsClass(each.withoutResult, k)
+		return isFromPlatform || len(each.match.students) == 0 && r.listsClass(each.fileWithoutResult, k)
 	})
 }
 
 // listsClass reports whether a file, which may be nil, has the same students as the class list.
-func (r *reader) listsClass(f *File, k *class) bool {
+func (r *reader) listsClass(f *File, k *classList) bool {
 	if f == nil {
 		return false
 	}

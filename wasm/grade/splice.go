@@ -12,15 +12,15 @@ import (
 	"glassraft/wasm/internal/filekind"
 )
 
-// original is a class list in CSV as the teacher gave it. It is zero for any other format.
-type original struct {
+// originalCSV is a class list in CSV as the teacher gave it. It is zero for any other format.
+type originalCSV struct {
 	content []byte
 	text    string // decoded
-	layout
+	csvLayout
 }
 
 // usualDecimalSign returns the sign for a file that has no fractions. Semicolons separate the cells where the comma is taken.
-func (o original) usualDecimalSign() string {
+func (o originalCSV) usualDecimalSign() string {
 	if o.separator == ';' {
 		return ","
 	}
@@ -28,7 +28,7 @@ func (o original) usualDecimalSign() string {
 }
 
 // rewrite returns the class list with some cells changed, and a name for it. If it can't keep all other bytes, it converts the list to CSV.
-func (k *class) rewrite(edits []edit) (name string, content []byte, isConverted bool) {
+func (k *classList) rewrite(edits []edit) (name string, content []byte, isConverted bool) {
 	slices.SortFunc(edits, func(a, b edit) int { return cmp.Or(a.row-b.row, a.column-b.column) })
 	extension := path.Ext(k.source)
 	stem := strings.TrimSuffix(path.Base(k.source), extension) + "-graded"
@@ -40,7 +40,7 @@ func (k *class) rewrite(edits []edit) (name string, content []byte, isConverted 
 
 // splice returns the file with some cells changed, and reports whether it can find them in its bytes. It finds them by counting separators and
 // line ends, which are ASCII in every encoding. The edits must be sorted, and not in the first row.
-func (o original) splice(edits []edit) (content []byte, ok bool) {
+func (o originalCSV) splice(edits []edit) (content []byte, ok bool) {
 	if o.content == nil || strings.IndexByte(separators, o.separator) < 0 {
 		return nil, false
 	}
@@ -70,7 +70,7 @@ func (o original) splice(edits []edit) (content []byte, ok bool) {
 }
 
 // textFor returns the text of the first edits, if they replace a cell or follow it at the end of a short row, and their number.
-func (o original) textFor(cell rawCell, edits []edit) (text string, count int) {
+func (o originalCSV) textFor(cell rawCell, edits []edit) (text string, count int) {
 	column := cell.column
 	for _, e := range edits {
 		if e.row != cell.row || e.column != cell.column && !cell.endsRow {

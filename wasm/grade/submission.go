@@ -11,8 +11,8 @@ import (
 // scriptBytesMax limits a result. It is twice what a link can hold.
 const scriptBytesMax = 128 << 10
 
-// submission is a challenge or a result that was parsed, but not run. Running a script can take seconds.
-type submission struct {
+// parsedScript is a challenge or a result that was parsed, but not run. Running a script can take seconds.
+type parsedScript struct {
 	*challenge.Definition
 	text   string
 	title  string        // fit for the table
@@ -21,7 +21,7 @@ type submission struct {
 
 var errNoChallenge = say.Error("it is a script, but neither a challenge nor a result")
 
-func parseSubmission(text string) (*submission, error) {
+func parseScript(text string) (*parsedScript, error) {
 	if len(text) > scriptBytesMax {
 		return nil, say.Error("it has {bytes} bytes, but the limit is {limit}", len(text), scriptBytesMax)
 	}
@@ -32,17 +32,17 @@ func parseSubmission(text string) (*submission, error) {
 	if !challenge.Is(f) {
 		return nil, errNoChallenge
 	}
-	sub := &submission{Definition: challenge.DefinitionOf(f), text: text}
-	sub.title = clean(sub.Title, nameLengthMax)
+	parsed := &parsedScript{Definition: challenge.DefinitionOf(f), text: text}
+	parsed.title = clean(parsed.Title, nameLengthMax)
 	for _, command := range f.Commands {
 		if moves, is := command.Action.(script.Moves); is && moves.Verb == "result" {
-			if sub.result != nil {
+			if parsed.result != nil {
 				return nil, script.LineError{Line: command.Line, Err: errors.New("result: given twice")}
 			}
-			sub.result = &moves
+			parsed.result = &moves
 		}
 	}
-	return sub, nil
+	return parsed, nil
 }
 
 // describe returns the text of an error for people who don't program.

@@ -40,7 +40,7 @@ func decode(content []byte, charset func([]byte) string) (string, error) {
 		text = string(content)
 	}
 	text = strings.TrimRight(text, padding)
-	if strings.Contains(text, "\x00") && !hasLink(text, resultWord) {
+	if strings.Contains(text, "\x00") && !hasLink(text, resultPrefix) {
 		return "", say.Error("it is not a text file, a spreadsheet or a zip archive")
 	}
 	if !utf8.ValidString(text) {

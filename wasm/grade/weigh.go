@@ -9,12 +9,12 @@ import (
 
 // evidence is what speaks for the authors of an entry.
 type evidence struct {
-	entry
-	outer    []clue // from the path and the row
-	typed    []clue // from the signature in the result
-	all      []clue
-	stranger clue   // a sender who is not in the class list
-	strays   []clue // words of the path that are no exact clue, but point to a classmate
+	submission
+	external       []clue // from the path and the row
+	typed          []clue // from the signature in the result
+	all            []clue
+	unlistedSender clue   // a sender who is not in the class list
+	strays         []clue // words of the path that are no exact clue, but point to a classmate
 }
 
 // weigh decides who gets an entry. A platform's record wins. Otherwise the clues must fit one student or team, and no name may
@@ -24,17 +24,17 @@ func (r *roster) weigh(v evidence) match {
 	case v.hasUnlistedUploader(): // The uploader isn't in the class.
 		return v.matchUnlistedUploader()
 	case len(v.all) == 0: // Nothing points to anybody.
-		return match{doubts: []string{v.describeLackOfClues()}, others: studentsOf(v.strays), isOpen: true}
+		return match{doubts: []string{v.describeLackOfClues()}, others: studentsOf(v.strays), couldBeAnyone: true}
 	}
 	students, why := findAuthors(v.all)
 	switch {
 	case len(students) == 0: // The clues fit nobody, or several students.
-		return r.ask(v, why)
+		return r.leaveToTeacher(v, why)
 	case v.hasRecordOf(students), v.all[0].isGroup(): // No name overrules a record, or a team.
 		return r.credit(v, students)
 	}
 	if name := r.objection(v, students[0]); name != "" {
-		return r.askAboutName(v, students[0], name)
+		return r.leaveNameConflictToTeacher(v, students[0], name)
 	}
 	return r.credit(v, students) // A signature that is part of one name is a clue with a doubt: see withName.
 }
@@ -44,26 +44,26 @@ func (r *roster) objection(v evidence, student int) string {
 	if name := r.contraryName(v, student); name != "" {
 		return name
 	}
-	if v.isSigned() {
-		return r.nameBesideSignature(v)
+	if v.statesName() {
+		return r.classmateInPath(v)
 	}
-	return r.strayBesideClue(v)
+	return r.contraryStray(v)
 }
 
-// gather sorts the clues of an entry. shared has those that all paths have.
-func (r *roster) gather(e entry, clues, shared []clue) evidence {
-	v := evidence{entry: e, typed: r.cluesOfResult(e)}
+// gatherEvidence sorts the clues of an entry. shared has those that all paths have.
+func (r *roster) gatherEvidence(sub submission, clues, shared []clue) evidence {
+	v := evidence{submission: sub, typed: r.cluesOfTypedName(sub)}
 	isStranger := func(c clue) bool { return len(c.students) == 0 }
 	if len(clues) > 0 && isStranger(clues[0]) {
-		v.stranger = clues[0]
+		v.unlistedSender = clues[0]
 	}
-	v.outer = slices.DeleteFunc(clues, isStranger)
-	v.all = slices.Concat(v.outer, v.typed)
-	v.strays = r.findStrays(e.path, v.all, shared)
+	v.external = slices.DeleteFunc(clues, isStranger)
+	v.all = slices.Concat(v.external, v.typed)
+	v.strays = r.findStrays(sub.path, v.all, shared)
 	return v
 }
 
-func (v evidence) isSigned() bool { return v.typedName() != "" || v.sender.name != "" }
+func (v evidence) statesName() bool { return v.typedName() != "" || v.sender.name != "" }
 
 // hasOneClue reports whether all clues have the same text, as when a file is named like its folder.
 func (v evidence) hasOneClue() bool {
@@ -72,24 +72,24 @@ func (v evidence) hasOneClue() bool {
 
 // hasRecordOf reports whether a platform's record or a whole listed address fits exactly these students.
 func (v evidence) hasRecordOf(students []int) bool {
-	return slices.ContainsFunc(v.outer, func(c clue) bool {
-		isRecord := c.place == placeUpload || c.hasMail && c.conflict == ""
+	return slices.ContainsFunc(v.external, func(c clue) bool {
+		isRecord := c.origin == originLMS || c.hasMail && c.conflict == ""
 		return isRecord && slices.Equal(c.students, students)
 	})
 }
 
 // hasUnlistedUploader reports whether a platform names somebody who is not in the class list, and no other clue identifies them.
 func (v evidence) hasUnlistedUploader() bool {
-	if slices.ContainsFunc(v.outer, func(c clue) bool { return !c.isWeak() }) {
-		return v.stranger.kind == kindOutsider && v.outer[0].place == placeUpload
+	if slices.ContainsFunc(v.external, func(c clue) bool { return !c.isWeakNumber() }) {
+		return v.unlistedSender.kind == kindOutsider && v.external[0].origin == originLMS
 	}
-	return v.stranger.kind == kindOutsider || v.stranger.place == placeUpload && v.student.name != ""
+	return v.unlistedSender.kind == kindOutsider || v.unlistedSender.origin == originLMS && v.student.name != ""
 }
 
 func (v evidence) matchUnlistedUploader() match {
-	m := match{doubts: []string{v.stranger.doubt}}
-	if v.stranger.kind != kindOutsider { // The list may have them under another name.
-		m.others, m.isOpen = studentsOf(v.typed), true
+	m := match{doubts: []string{v.unlistedSender.doubt}}
+	if v.unlistedSender.kind != kindOutsider { // The list may have them under another name.
+		m.others, m.couldBeAnyone = studentsOf(v.typed), true
 	}
 	return m
 }
@@ -98,7 +98,7 @@ func (v evidence) describeLackOfClues() string {
 	switch {
 	case len(v.strays) > 0:
 		return say.Fill("“{name}” is not enough to identify a student, so choose whose it is.", quoted(v.strays[0].text))
-	case v.typedName() != "" || v.stranger.doubt != "":
+	case v.typedName() != "" || v.unlistedSender.doubt != "":
 		return say.Text("The class list has no such student.")
 	}
 	return say.Text("It has no name.")
@@ -134,14 +134,14 @@ func inCommon(clues []clue) (students []int, why string) {
 	students = studentsOf(clues)
 	for _, c := range clues {
 		first := clues[0]
-		isNoPartner := func(other clue) bool { return other.place != c.place || other.kind != c.kind || c.isGroup() }
+		isNoPartner := func(other clue) bool { return other.origin != c.origin || other.kind != c.kind || c.isGroup() }
 		partners := studentsOf(slices.DeleteFunc(slices.Clone(clues), isNoPartner))
 		agreed := intersection(students, union(c.students, partners))
 		switch {
-		case c.place == placeUpload && !c.isGroup() && len(agreed) > 0: // The platform's record decides, whatever follows.
+		case c.origin == originLMS && !c.isGroup() && len(agreed) > 0: // The platform's record decides, whatever follows.
 			return agreed, ""
 		case c.mayFitByChance(first): // It excludes nobody.
-		case c.isMixed:
+		case c.isInconsistent:
 			return nil, c.doubt
 		case len(agreed) == 0:
 			return nil, say.Fill("It names both “{name}” and “{other}”, so choose whose it is.", quoted(first.text), quoted(c.text))
@@ -152,14 +152,14 @@ func inCommon(clues []clue) (students []int, why string) {
 	return students, ""
 }
 
-// ask leaves the choice to the teacher.
-func (r *roster) ask(v evidence, why string) match {
+// leaveToTeacher leaves the choice to the teacher.
+func (r *roster) leaveToTeacher(v evidence, why string) match {
 	return match{doubts: []string{why}, others: union(studentsOf(v.all), studentsOf(v.strays), r.closestTo(v.sender.name), r.closestTo(v.typedName()))}
 }
 
-func (r *roster) askAboutName(v evidence, student int, name string) match {
-	m := r.ask(v, say.Fill("It seems to come from {student}, but has the name “{name}”, so choose whose it is. If students worked together, choose each of them.", r.nameOf(student), quoted(name)))
+func (r *roster) leaveNameConflictToTeacher(v evidence, student int, name string) match {
+	m := r.leaveToTeacher(v, say.Fill("It seems to come from {student}, but has the name “{name}”, so choose whose it is. If students worked together, choose each of them.", r.nameOf(student), quoted(name)))
 	m.others = union(m.others, r.closestTo(name))
-	m.isOpen = len(m.others) == 1
+	m.couldBeAnyone = len(m.others) == 1
 	return m
 }

@@ -51,7 +51,7 @@ func storedValue(cell tag, text string) string {
 	kind, value := cell.attribute("value-type"), cell.attribute("value")
 	isID := shownID.MatchString(text) && strings.HasSuffix(strings.ReplaceAll(text, "-", ""), value)
 	isID = isID || groupedID.MatchString(text) && strings.TrimLeft(nonDigits.ReplaceAllString(text, ""), "0") == value
-	if kind == "string" || value != "" && isID || hasLink(text, resultWord) {
+	if kind == "string" || value != "" && isID || hasLink(text, resultPrefix) {
 		return text
 	}
 	date := strings.Replace(cell.attribute("date-value"), "T", " ", 1)
@@ -169,7 +169,7 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 			text.Reset()
 		case "f":
 			formula = "=" + t.text
-			if hasLink(formula, resultWord) {
+			if hasLink(formula, resultPrefix) {
 				text.WriteString(formula + " ")
 			}
 		case "v", "t":
@@ -190,7 +190,7 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 			link := links[cell.attribute("r")]
 			delete(links, cell.attribute("r"))
 			*textLeft -= len(link)
-			if hasLink(link, resultWord) {
+			if hasLink(link, resultPrefix) {
 				text.WriteString(" " + link)
 			}
 			if !b.set(row, max(column, 0), text.String()) {
