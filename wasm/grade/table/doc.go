@@ -1,4 +1,4 @@
-// Package table has only the types of the table of grades; package grade fills it in and writes it as CSV.
-// It is separate and small, because the page shows the table, but
-// leaves the grading to its worker.
+// Package table defines the settings and the output of grading; package grade fills the table in and writes it as CSV.
+// The types have their own small package because the web app displays the table but leaves the grading to its worker.
+// Package grade defines the terms.
 package table

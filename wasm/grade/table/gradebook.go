@@ -11,35 +11,35 @@ const BeforeImport say.Text = "Before you import the gradebook:"
 
 // Gradebook has a row for each student of a class list.
 type Gradebook struct {
-	Challenges []string // the headings of the scores
+	Challenges []string // the headers of the score columns
 	Students   []Student
 	Unmatched  []Unmatched
-	CSV        string   // with the identifying columns of the class list
+	CSV        string   // the gradebook as a file to import into an LMS
 	Warnings   []string // what the teacher must know before importing the CSV, or the filled file
 	Unreadable int      // the length of Table.Unreadable
 
 	Uploads  []Upload
 	Assigned string // Settings.Assigned as a file for the command
 
-	Titles  []string // of the challenges, in the order of Settings.Fills
-	Columns []Column // those of the class list that can be filled
+	Titles  []string // the challenges' titles, in the order of Settings.Fills
+	Columns []Column // the class list's columns that can be filled
 	Filled  *Filled  // nil unless Settings.Fills names a column
 }
 
-// Upload is something that the teacher can give to students.
+// Upload is a submission that the teacher can match to students by hand.
 type Upload struct {
-	Key         string // for Assigned.Source
+	Key         string // the value to use in Assigned.Source
 	Who, Source string
-	Students    []int  // those for whom it counts
-	Why         string // why it counts for nobody, or what the teacher should check
+	Students    []int  // who is credited, as indexes into Gradebook.Students
+	Why         string // why nobody is credited, or what the teacher should check
 	IsAssigned  bool   // the teacher has chosen the students
 }
 
 // Column is a column of the class list.
 type Column struct {
-	Name            string // for Fill.Column
+	Name            string // the value to use in Fill.Column
 	Letter, Heading string
-	Points          string // what the class list says that it is worth, or ""
+	Points          string // the maximum points according to the class list, or ""
 }
 
 // String describes the column for a teacher who chooses one.
@@ -53,12 +53,12 @@ func (c Column) String() string {
 
 // Filled is the teacher's class list with the scores in it.
 type Filled struct {
-	Problem     string   // why it can't be made, as an error; the other fields are then empty
+	Problem     string   // why the list can't be filled; if set, the other fields are empty
 	Plan        []string // which challenge goes into which column
 	Changes     []Change
 	Name        string
 	Content     []byte
-	IsConverted bool // it is CSV, which the class list was not
+	IsConverted bool // the class list had to be converted to CSV
 }
 
 // Change is a cell that differs from the class list.
@@ -79,17 +79,17 @@ func (f *Filled) Summary() string {
 
 // Student is a row of a gradebook.
 type Student struct {
-	Key        string // for Assigned.Students
+	Key        string // the value to use in Assigned.Students
 	Who, ID    string
 	Scores     []string // for each challenge: its points, "0", or "" if there is no result
 	Total      string
 	Note       string
-	HasResult  bool // at least one result counts for the student
-	HasNothing bool // the student has handed in nothing, no upload names them, and no unclear upload could be theirs
+	HasResult  bool // at least one result is credited to the student
+	HasNothing bool // no submission is credited to the student, mentions them or could be theirs
 	NeedsLook  bool // the note says what the teacher should check
 }
 
-// Unmatched is something that was handed in, and that belongs to no student.
+// Unmatched is a submission that is credited to nobody.
 type Unmatched struct{ Who, Source, Why string }
 
 // Headings returns the names of a student's cells.

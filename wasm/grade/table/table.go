@@ -6,7 +6,7 @@ import (
 	"glassraft/core/say"
 )
 
-// Caution says what the table is good for.
+// Caution warns teachers about the limits of automatic grading.
 const Caution say.Text = "Use this for homework, not exams. Students can copy a solution, have a program search for one, " +
 	"or look up the answer to a multiple-choice question in the challenge's file. The names that they type aren't verified."
 
@@ -17,8 +17,8 @@ var Headings = [...]say.Text{"who", "challenge", "solved", "moves", "identical",
 
 // Table is the outcome of grading. Its texts have no control characters, except for the scripts.
 type Table struct {
-	Challenges []Challenge // the teacher's, and those of the course that have results
-	Offered    []Challenge // challenges that were found among the results, and were not used
+	Challenges []Challenge // the teacher's challenges, and course challenges that have results
+	Offered    []Challenge // unused challenges found among the submissions, which may be the teacher's
 	Rows       []Row
 	Unknown    int // the number of results whose challenge is missing
 	Unreadable []Unreadable
@@ -43,22 +43,22 @@ func withUnreadable(count int, summary string) string {
 type Challenge struct {
 	Title, Code, Source string // Code is "" for an offered challenge
 	Why                 string // for an offered challenge: why it was not used
-	Script              string // for an offered challenge, or one of the course that was not set: its text
+	Script              string // the text of an offered challenge, or of a course challenge that wasn't assigned
 }
 
-// Row is one result, or something that should have been one.
+// Row describes one submission.
 type Row struct {
 	Who, Challenge string
-	ID, Mail       string // according to the platform or the form; "" if it doesn't say
+	ID, Mail       string // according to the LMS or the form; "" if unknown
 	Checked        bool   // the moves were played on the teacher's challenge
 	Unknown        bool   // the teacher's challenge is missing
-	Differences    string // in what the result's copy of the challenge was altered; "" if it wasn't
+	Differences    string // which parts of the student's copy of the challenge were altered, or ""
 	Solved         bool
 	Moves          int
-	Identical      string // names the group of solutions with the same moves; "" if there is no other
+	Identical      string // a label shared by solutions with the same moves; "" if this one is unique
 	Note           string
 	Source         string // the file, and the row of a spreadsheet
-	Script         string // the moves, on the teacher's challenge if there is one; "" if it can't be read
+	Script         string // the teacher's challenge (or else the student's copy) and the moves; "" if unreadable
 }
 
 // Cells returns the row's texts in the order of Headings.
@@ -91,9 +91,9 @@ func (t *Table) Summary() string {
 	return withUnreadable(len(t.Unreadable), summary)
 }
 
-// Answer is what the worker sends to the page, as JSON.
+// Answer is what the worker sends to the web app, as JSON.
 type Answer struct {
 	Table
 	CSV      string
-	Settings Settings // those with which the table was made
+	Settings Settings // the settings that produced the table
 }

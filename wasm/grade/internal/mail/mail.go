@@ -16,7 +16,7 @@ import (
 	"golang.org/x/text/encoding/htmlindex"
 )
 
-// Message is one mail. A message that is attached to another is one of its own.
+// Message is one email. A message attached to another is returned as a separate Message.
 type Message struct {
 	Name, Address string // of the sender
 	Parts         []Part
@@ -26,7 +26,7 @@ type Message struct {
 type Part struct {
 	FileName string // "" for a text
 	IsHTML   bool
-	Content  []byte // in UTF-8 if the message names its encoding
+	Content  []byte // converted to UTF-8 if the part declares its charset
 }
 
 // These limit the work that a file can cause.
@@ -58,7 +58,8 @@ func Read(content []byte) (messages []*Message, isWhole bool) {
 		if r.parts > partsMax || r.addMessage(strings.NewReader(text), 0) {
 			continue
 		}
-		if len(texts) > 1 && strings.TrimSpace(text) != "" { // A damaged message in an mbox is a text without a sender.
+		if len(texts) > 1 && strings.TrimSpace(text) != "" {
+			// Return a damaged message in an mbox as plain text without a sender.
 			r.parts++
 			r.messages = append(r.messages, &Message{Parts: []Part{{Content: []byte(text)}}})
 		}
@@ -71,7 +72,7 @@ type reader struct {
 	parts    int
 }
 
-// addMessage reports whether a text is a message.
+// addMessage parses and adds a message. It returns false if the text isn't one.
 func (r *reader) addMessage(text io.Reader, depth int) bool {
 	parsed, err := mail.ReadMessage(text)
 	if err != nil || parsed.Header.Get("From") == "" {
@@ -110,7 +111,7 @@ func (r *reader) addPart(m *Message, header textproto.MIMEHeader, body io.Reader
 			r.addPart(m, part.Header, part, depth+1)
 		}
 	default:
-		content, _ := io.ReadAll(body) // What precedes the damage may hold the link.
+		content, _ := io.ReadAll(body) // Ignore errors: the link may come before the damage.
 		if e, err := htmlindex.Get(parameters["charset"]); err == nil && !strings.EqualFold(parameters["charset"], "us-ascii") {
 			content, _ = e.NewDecoder().Bytes(content) // A decoder replaces what it can't read.
 		}
