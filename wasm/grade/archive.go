@@ -13,30 +13,31 @@ import (
 )
 
 const (
-	// archiveDepthMax allows for a student's archive in that of a learning platform.
+	// archiveDepthMax allows a student's archive inside an LMS's archive.
 	archiveDepthMax = 2
-	// A file in an archive may unpack to packedFactor times its packed size, and to packedSlack more.
+	// A file in an archive may unpack to packedFactor times its packed size, plus packedSlack bytes.
 	packedFactor = 100
 	packedSlack  = 16 << 10
-	// archiveBytesMax limits all files of an archive together, and innerArchiveBytesMax those of an archive in an archive.
+	// These limit the total unpacked size of an archive, and of a nested archive.
 	archiveBytesMax      = 256 << 20
 	innerArchiveBytesMax = 8 << 20
 )
 
 var errBomb = say.Error("it is too large when unpacked")
 
-// archive is an open zip archive. Documents of office programs are such archives, too.
+// archive is an open zip archive, which may be an office document such as .xlsx.
 type archive struct {
 	files     []File
 	bytesLeft uint64
 	unpacked  int // the bytes that have been read
 }
 
-// openArchive opens an archive inside depth others. The charset reads names that aren't UTF-8.
+// openArchive opens an archive that is nested in depth others. charset decodes file names that aren't UTF-8.
 func openArchive(content []byte, depth int, charset func([]byte) string) (*archive, error) {
 	r, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	switch {
-	case r == nil: // With a reader, the error is about a path that is unsafe to write to, and nothing is written here.
+	case r == nil:
+		// If r isn't nil, err only warns of a path that is unsafe to extract to, and we write no files.
 		return nil, say.Error("it is a damaged archive ({cause})", err)
 	case len(r.File) > itemsMax:
 		return nil, say.Error("it has more than {limit} files", itemsMax)
@@ -59,7 +60,8 @@ func openArchive(content []byte, depth int, charset func([]byte) string) (*archi
 	return a, nil
 }
 
-// namesIn returns the names of an archive's files. Windows writes them in its code page, which shows best in all of them together.
+// namesIn returns an archive's file names. Windows writes them in its local code page, which is easier to guess if they
+// are all decoded together.
 func namesIn(r *zip.Reader, charset func([]byte) string) (names []string) {
 	var legacy []string
 	for _, f := range r.File {
@@ -80,7 +82,7 @@ func namesIn(r *zip.Reader, charset func([]byte) string) (names []string) {
 	return names
 }
 
-// unpack relies on package zip, which fails as soon as a file is longer than its header says.
+// unpack can trust the size in a file's header, because package zip fails as soon as the data exceeds it.
 func (a *archive) unpack(f *zip.File) ([]byte, error) {
 	if f.Flags&1 != 0 {
 		return nil, say.Error("it is encrypted; unpack the archive first")
@@ -144,7 +146,7 @@ func (c *collector) addArchive(content []byte, depth int) error {
 	return nil
 }
 
-// addDocument adds the results in a text of OpenDocument or Word.
+// addDocument adds the results in an OpenDocument or Word document.
 func (c *collector) addDocument(a *archive, parts ...string) error {
 	var markup string
 	for _, name := range parts {

@@ -9,10 +9,11 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// assignedHeadings are those of the file in which a teacher gives results to students. The name is only for people.
+// assignedHeadings is the header row of the file of manual matches. The name column is ignored when reading.
 var assignedHeadings = []string{"source", "student", "name"}
 
-// ReadAssigned parses the file in which a teacher gives results to students: a row for each result and each of its students.
+// ReadAssigned parses the file in which a teacher matches submissions to students by hand. Each row pairs one
+// submission with one student.
 func ReadAssigned(f File) (list []table.Assigned, err error) {
 	sheets, _, err := newReader(table.Settings{}).readSheets(f, nil)
 	if err != nil {
@@ -40,7 +41,7 @@ func ReadAssigned(f File) (list []table.Assigned, err error) {
 	return list, nil
 }
 
-// formatAssigned returns the file that ReadAssigned parses, or "" if the teacher has given no result to anybody.
+// formatAssigned returns the file that ReadAssigned parses, or "" if there are no manual matches.
 func formatAssigned(book *table.Gradebook) string {
 	lines := [][]string{assignedHeadings}
 	for _, u := range book.Uploads {
@@ -61,7 +62,8 @@ func formatAssigned(book *table.Gradebook) string {
 	return formatCSV(lines)
 }
 
-// resolveAssigned returns the students that the teacher has chosen, by the keys of their entries. It notes and skips what fits nothing.
+// resolveAssigned maps submission keys to the students that the teacher has chosen. It skips a source or a student that
+// doesn't have exactly one match, and adds a note.
 func (r *reader) resolveAssigned(students *roster, submissions []checked) map[string][]int {
 	given := map[string][]int{}
 	if len(r.Assigned) == 0 {
@@ -91,7 +93,8 @@ func (r *reader) resolveAssigned(students *roster, submissions []checked) map[st
 	return given
 }
 
-// sourceIndex finds the keys of entries. The page and the command know a file by paths that begin differently, so it compares their ends.
+// sourceIndex looks up submission keys by path. It compares suffixes, because the web app and the command may see the
+// same file under different leading folders.
 type sourceIndex struct {
 	byWhole map[string][]string
 	byEnd   map[string][]string
@@ -125,7 +128,7 @@ func (x sourceIndex) find(source string) []string {
 	return nil
 }
 
-// endsOf returns a path, and what remains of it without each of its folders.
+// endsOf returns the suffixes of a path: a/b/c, b/c and c.
 func endsOf(path string) (ends []string) {
 	const foldersMax = 30
 	for more := true; more && len(ends) <= foldersMax; _, path, more = strings.Cut(path, "/") {
@@ -134,10 +137,10 @@ func endsOf(path string) (ends []string) {
 	return ends
 }
 
-// positionPrefix and a number stand for a student whom the class list can't tell from another.
+// positionPrefix begins a key such as "student no. 7", for a student who has no unique identifier.
 const positionPrefix = "student no. "
 
-// withKey returns the students with an address, an id, a name or a place in the class list.
+// withKey looks up students by position in the class list, email address, ID or name.
 func (r *roster) withKey(key string) []int {
 	key = fromText(key)
 	number, hasPrefix := strings.CutPrefix(key, positionPrefix)

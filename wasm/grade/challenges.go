@@ -10,29 +10,28 @@ import (
 	"glassraft/wasm/internal/filekind"
 )
 
-// offersMax limits the challenges among the results that the teacher is asked about.
+// offersMax limits the challenges that offer returns.
 const offersMax = 20
 
-// challengeSet are those that count.
+// challengeSet holds the challenges that results are graded against.
 type challengeSet struct {
 	list    []*knownChallenge // the teacher's come first
-	unknown int               // the number of results for other challenges
+	unknown int               // the number of results for challenges that aren't in list
 	played  Played
 
 	linked    func(name string) string // Input.Linked
 	hasLinked bool                     // the teacher has linked to a challenge of the course
 }
 
-// knownChallenge is a challenge that counts.
+// knownChallenge is a member of a challengeSet.
 type knownChallenge struct {
 	*parsedScript
 	source     say.Text
 	ofCourse   bool
-	challenge  *challenge.Challenge // nil for one of the course until a result needs it
+	challenge  *challenge.Challenge // for a course challenge, nil until a result needs it
 	playerText string               // caches challenge.Text
 }
 
-// newChallenges returns the challenges that count.
 func newChallenges(in Input) (*challengeSet, error) {
 	s := &challengeSet{linked: in.Linked, played: in.Played}
 	if s.played == nil {
@@ -49,7 +48,7 @@ func newChallenges(in Input) (*challengeSet, error) {
 	return s, nil
 }
 
-// courseLink matches the link to a challenge of the course, also behind a redirect.
+// courseLink matches a link to a course challenge, even if a redirect has percent-encoded it.
 var courseLink = regexp.MustCompile(`(?:^|#|%23)challenge\.([a-z0-9]+(?:-[a-z0-9]+)*)`)
 
 // HoldsChallenge reports whether a file is meant as a challenge, even if it has an error.
@@ -61,7 +60,7 @@ func HoldsChallenge(f File) bool {
 	return err == nil && (hasLink(text, lessonPrefix) || courseLink.MatchString(text))
 }
 
-// addFile adds the challenges in a file of the teacher.
+// addFile adds the challenges in one of the teacher's files.
 func (s *challengeSet) addFile(f File) error {
 	text, err := readText(f)
 	if err != nil {
@@ -90,7 +89,7 @@ func (s *challengeSet) addFile(f File) error {
 	return nil
 }
 
-// addLinked adds a challenge of the course as one that the teacher has set.
+// addLinked adds a course challenge that the teacher has linked to. It then counts as the teacher's own.
 func (s *challengeSet) addLinked(name string) error {
 	if s.linked == nil || s.linked(name) == "" {
 		return say.Error("the course has no challenge “{name}”", name)
@@ -117,7 +116,7 @@ func (s *challengeSet) addScript(source, text string) error {
 	return nil
 }
 
-// addCourse adds the course's challenges, except those that the teacher has made a version of.
+// addCourse adds the course's challenges, except those that share a title with one of the teacher's.
 func (s *challengeSet) addCourse(scripts []string) {
 	for _, text := range scripts {
 		parsed, err := parseScript(text)
@@ -140,7 +139,7 @@ func (s *challengeSet) hasOwnCopyOf(parsed *parsedScript) bool {
 	})
 }
 
-// find returns the challenge of which a submission has a copy, or nil.
+// find returns the challenge that a script is a copy of, or nil.
 func (s *challengeSet) find(parsed *parsedScript) (k *knownChallenge, altered bool) {
 	definitions := make([]*challenge.Definition, len(s.list))
 	for i, k := range s.list {
@@ -187,7 +186,7 @@ func (s *challengeSet) describe() (list []table.Challenge) {
 	return list
 }
 
-// hasRival reports whether a different challenge has the same title.
+// hasRival reports whether a different challenge, known or submitted, has the same title.
 func (s *challengeSet) hasRival(parsed *parsedScript, submissions []submission) bool {
 	isRival := func(other *parsedScript) bool {
 		return other.HasTitleOf(parsed.Definition) && !other.SameAs(parsed.Definition)
@@ -196,15 +195,15 @@ func (s *challengeSet) hasRival(parsed *parsedScript, submissions []submission) 
 		slices.ContainsFunc(submissions, func(sub submission) bool { return sub.isChallenge() && isRival(sub.parsed) })
 }
 
-// isTeachersFile reports whether an entry is a file that the teacher has also given as a challenge.
+// isTeachersFile reports whether a submission is just one of the teacher's challenge files.
 func (s *challengeSet) isTeachersFile(sub submission) bool {
 	return sub.isChallenge() && slices.ContainsFunc(s.list, func(k *knownChallenge) bool {
 		return clean(k.source, sourceLengthMax) == clean(sub.source, sourceLengthMax) && k.SameAs(sub.parsed.Definition)
 	})
 }
 
-// offer describes the challenges among the results that don't count, so that the teacher can point out their own. None counts
-// unasked, since one student can hand in a challenge with any number of results for it.
+// offer lists the unknown challenges found among the submissions, so that the teacher can pick their own. They are
+// never used automatically, because a student could hand in an easy challenge with any number of results for it.
 func (s *challengeSet) offer(submissions []submission) (list []table.Challenge) {
 	for _, sub := range firstChallenges(submissions) {
 		if slices.ContainsFunc(s.list, func(k *knownChallenge) bool { return k.SameAs(sub.parsed.Definition) }) {
@@ -224,14 +223,14 @@ func (s *challengeSet) offer(submissions []submission) (list []table.Challenge) 
 	return list
 }
 
-// isOffered reports whether an entry is an offered challenge that doesn't come under a student's name.
+// isOffered reports whether a submission is an offered challenge and has no uploader or sender.
 func isOffered(sub submission, offered []table.Challenge) bool {
 	return sub.isChallenge() && sub.student.isZero() && slices.ContainsFunc(offered, func(c table.Challenge) bool {
 		return c.Source == clean(sub.source, sourceLengthMax) && c.Script == sub.parsed.text
 	})
 }
 
-// firstChallenges returns up to offersMax entries with different challenges. Files of their own come first.
+// firstChallenges returns up to offersMax submissions that are distinct challenges, top-level files first.
 func firstChallenges(submissions []submission) (list []submission) {
 	for _, isTopLevel := range []bool{true, false} {
 		for _, sub := range submissions {

@@ -12,28 +12,28 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// classList is a class list.
 type classList struct {
-	*columns // its rows are the students'
+	*columns // has one row for each student
 	source   string
 	students []student
-	logins   []int        // the columns that have ids, although their headings don't say so
-	rowsOf   [][]sheetRow // by student, who may be listed twice
-	headers  []sheetRow   // those of further sections
-	skipped  []string     // what may be the names of students, in rows that were taken for titles
+	logins   []int        // columns whose cells look like logins, although the header doesn't say so
+	rowsOf   [][]sheetRow // each student's rows; a student may be listed more than once
+	headers  []sheetRow   // repeated header rows, which begin further sections
+	skipped  []string     // text from rows that were skipped as titles, but might be students
 
-	isCanvas    bool     // it is a gradebook from Canvas
-	isMoodle    bool     // it is a gradebook from Moodle
-	pointsRow   sheetRow // such as "Points Possible", if it has one
+	isCanvas    bool     // the list was exported from Canvas
+	isMoodle    bool     // the list was exported from Moodle
+	pointsRow   sheetRow // a row such as "Points Possible", if there is one
 	decimalSign string
 
-	sheets   int   // how many have students
-	sheet    sheet // all rows of the first of them
+	sheets   int   // the number of sheets with students
+	sheet    sheet // all rows of the first such sheet
 	original originalCSV
-	width    int // of its header, in CSV
+	width    int // for CSV, the number of cells in the header row
 }
 
-// readClass reads a class list. names are those that came with the results; they show in which encoding it is.
+// readClass reads a class list. names are the students' names from the submissions, which help to guess the encoding
+// and to tell students from titles.
 func (r *reader) readClass(f File, names []string) (*classList, error) {
 	sheets, original, err := r.readSheets(f, names)
 	if err != nil {
@@ -109,10 +109,10 @@ func (r *reader) readSheets(f File, names []string) (sheets []sheet, o originalC
 	return []sheet{rows}, originalCSV{content, text, l}, err
 }
 
-// nameWithAddress matches a line of a list that was copied from a mail program.
+// nameWithAddress matches a line such as "Kim Lee <kim@uni.example>".
 var nameWithAddress = regexp.MustCompile(`(?m)^"?([^<>"\t\n]+?)"? <([^<>\s]+@[^<>\s]+)>[,; ]*\r?$`)
 
-// classColumns returns the columns of a class list. If a heading is unknown, it guesses the role from the cells.
+// classColumns finds the role of each column in a class list, from its header or else from its cells.
 func classColumns(rows sheet) *columns {
 	at := findClassHeader(rows)
 	if at < 0 {
@@ -123,7 +123,7 @@ func classColumns(rows sheet) *columns {
 	}
 	c := readHeader(rows, at)
 	if isCanvasHeader(c.header) {
-		c.roles[slices.Index(c.header, "ID")] = roleID // even if the ids are small
+		c.roles[slices.Index(c.header, "ID")] = roleID // even if the IDs are small
 		return c
 	}
 	take := func(as role, matches func(string) bool) {
@@ -169,7 +169,8 @@ func splitListNumbers(rows sheet) sheet {
 	return rows
 }
 
-// findClassHeader is like findHeader. But a student can be called Sid or Link, so a single known heading must identify students, and follow only titles.
+// findClassHeader is a stricter findHeader, because a student could be called Sid or Link. A row with just one known
+// column header is accepted only if that header identifies students and each row above it has a single cell.
 func findClassHeader(rows sheet) int {
 	at := findHeader(rows)
 	if at < 0 || countKnownHeadings(rows[at]) > 1 {
@@ -187,7 +188,8 @@ func looksLikeID(cell string) bool {
 	return isShortValue(cell) && hasDigit && len(cell) >= idLengthMin && !strings.ContainsAny(strings.TrimSuffix(cell, ".0"), " .,/@=")
 }
 
-// guessClassHeader returns the index of the first row that has words where most rows below it have ids or addresses, or -1. Titles may come first.
+// guessClassHeader returns the index of the first row that has words above a column of IDs or email addresses, or -1.
+// Title rows may precede it.
 func guessClassHeader(rows sheet) int {
 	const titlesMax = 10
 	identifies := func(cell string) bool { return looksLikeID(cell) || looksLikeAddress(cell) }
@@ -198,7 +200,7 @@ func guessClassHeader(rows sheet) int {
 			switch {
 			case !identifies(cell) || !below.mostly(i, identifies):
 			case identifies(rows[at].cell(i)):
-				return -1 // The students have begun.
+				return -1 // This row is already a student.
 			case looksLikeName(rows[at].cell(i)):
 				hasHeading = true
 			}
@@ -230,7 +232,7 @@ func isCanvasHeader(header []string) bool {
 	return id > 0 && id < section && section < columnsMax && (header[0] == "Student" || header[0] == "LastName")
 }
 
-// lms returns the name of the platform whose gradebook the list is, or "".
+// lms returns the name of the LMS that exported the list, or "".
 func (k *classList) lms() string {
 	switch {
 	case k.isCanvas:
@@ -248,8 +250,9 @@ func (k *classList) keptColumns() []int {
 	})
 }
 
-// findClass returns the class list among the files that were dropped with the results, and the other entries. That is the only file outside all
-// folders which has no results, and whose headings name students. With several, a student may have handed one in, so the teacher must choose.
+// findClass looks for the class list among the submitted files, and returns it with the remaining submissions. It must
+// be a top-level file without results, whose column headers identify students. If several files qualify, a student may
+// have handed one in, so the teacher must choose.
 func (r *reader) findClass(files []File, submissions []submission) (found []File, rest []submission) {
 	isFruitless := map[string]bool{}
 	for _, sub := range submissions {

@@ -8,12 +8,12 @@ import (
 	"unicode"
 )
 
-// extractStudents leaves one row for each student. names are those that came with the results.
+// extractStudents fills in k.students, and reduces k.rows to one row per student. For names, see readClass.
 func (k *classList) extractStudents(names []string) {
 	k.isCanvas = isCanvasHeader(k.header)
 	k.isMoodle = !k.isCanvas && k.isMoodleExport()
 	if k.isMoodle && len(k.header) <= len(k.roles) {
-		k.roles[len(k.header)-1] = roleOther // Times that differ look like ids.
+		k.roles[len(k.header)-1] = roleOther // Moodle's timestamps can be mistaken for IDs.
 	}
 	k.mergeSubheadings()
 	k.logins = slices.DeleteFunc(k.unknownWith(looksLikeLogin), k.hasRepeats)
@@ -24,7 +24,7 @@ func (k *classList) extractStudents(names []string) {
 	for i, row := range rows {
 		s := k.student(row)
 		if s.name == "" && looksLikeName(s.id()) && !isPartOfName(s.id()) {
-			s.name = s.id() // Some platforms let the teacher identify students by their names.
+			s.name = s.id() // Some LMSs let the teacher identify students by their names.
 		}
 		first, isSeen := places[s.key()]
 		switch {
@@ -43,7 +43,8 @@ func (k *classList) extractStudents(names []string) {
 	}
 }
 
-// mergeSubheadings takes the headings from the row below the header, if a heading seems to span several of its cells.
+// mergeSubheadings handles a header with two rows: if a cell of the first row seems to span several columns, the second
+// row's cells become the column headers.
 func (k *classList) mergeSubheadings() {
 	if len(k.rows) == 0 || !k.student(k.rows[0]).isZero() {
 		return
@@ -62,7 +63,7 @@ func (k *classList) mergeSubheadings() {
 
 func idsOf(s student) string { return s.mail + "\n" + strings.Join(s.ids, "\n") }
 
-// findSharedIDs reports for each result of idsOf whether it comes with different names. Such ids identify nobody.
+// findSharedIDs returns the set of idsOf values that appear with more than one name, and so identify nobody.
 func (k *classList) findSharedIDs(rows sheet) map[string]bool {
 	isShared, names := map[string]bool{}, map[string]string{}
 	for _, row := range rows {
@@ -76,15 +77,16 @@ func (k *classList) findSharedIDs(rows sheet) map[string]bool {
 	return isShared
 }
 
-// isHeader reports whether a row has one of the header's headings where a student has a name or an id.
+// isHeader reports whether a row repeats the header row, judging by the personal columns.
 func (k *classList) isHeader(row sheetRow, personal []int) bool {
 	return slices.ContainsFunc(row.filled(personal), func(cell string) bool {
 		return slices.ContainsFunc(personal, func(i int) bool { return strings.EqualFold(cell, k.heading(i)) })
 	})
 }
 
-// findLabels reports for each row whether it is a title, a sum or the like. Such a row has a known label, or it lies above or below the students
-// of a section, and has only a word where they have a name and an id, a login or a running number.
+// findLabels reports for each row whether it is a title, a total or the like, instead of a student. Such a row
+// typically has a known label, or lies above or below a section's students and fills only one of the personal columns.
+// A row whose name appears on a submission is normally kept as a student.
 func (k *classList) findLabels(personal []int, names []string) []bool {
 	var complete []int
 	for i, row := range k.rows {
@@ -114,10 +116,10 @@ func (k *classList) findLabels(personal []int, names []string) []bool {
 	return isLabel
 }
 
-// countInLabel matches a count or a sum.
+// countInLabel matches the "25" and the "students" in a label such as "Total 25 students".
 var countInLabel = regexp.MustCompile(`\b\d{1,3}\b|\b[Ss]tudents\b`)
 
-// isSummary reports whether some cells have a known label and at most small numbers, such as "Total" and the number of students.
+// isSummary reports whether cells contain just a known label and perhaps small numbers, as in "Total 25".
 func isSummary(cells []string) bool {
 	return labelOf(countInLabel.ReplaceAllString(strings.Join(slices.Compact(slices.Clone(cells)), " "), "")) != labelNone
 }
@@ -126,13 +128,13 @@ func sortedWords(name string) string {
 	return strings.Join(slices.Sorted(slices.Values(words(name))), " ")
 }
 
-// looksLikeLogin reports whether a cell is a long id or a word in lower case. Grades are neither.
+// looksLikeLogin reports whether a cell is a long ID or a word in lower case. Grades are neither.
 func looksLikeLogin(cell string) bool {
 	isLowerCase := cell == strings.ToLower(cell) && strings.ContainsFunc(cell, unicode.IsLower)
 	return isLowerCase && !strings.Contains(cell, " ") || len(cell) >= longNumberDigitsMin && looksLikeID(cell)
 }
 
-// hasRepeats reports whether a value is twice in a column, other than for a student who is listed twice.
+// hasRepeats reports whether two different students have the same value in a column.
 func (k *classList) hasRepeats(column int) bool {
 	firstRows := map[string]sheetRow{}
 	for _, row := range k.rows {
@@ -150,7 +152,7 @@ func (k *classList) isSameStudent(a, b sheetRow) bool {
 	return key != "" && key == k.student(b).key()
 }
 
-// personalColumns returns the columns in which each student has a value of their own.
+// personalColumns returns the columns that distinguish students: identifiers and row numbers.
 func (k *classList) personalColumns() []int {
 	isNumbered := k.isRowCounter(0)
 	return k.where(func(i int, r role) bool {
@@ -174,8 +176,9 @@ func (k *classList) recordLabelRow(row sheetRow, personal []int) {
 // unixTime matches a time in seconds since 1970.
 var unixTime = regexp.MustCompile(`^[12]\d{9}$`)
 
-// isMoodleExport reports whether the last column has a Unix time in every row. Moodle puts the time at which it wrote the row there,
-// in any language. Ids can look the same, so the heading must not call it one, and another column must have ids or addresses.
+// isMoodleExport reports whether the last column has a Unix time in every row, as a Moodle export does in any language.
+// IDs can look the same, so the column's header must not be that of an identifier, and another column must have the IDs
+// or email addresses.
 func (k *classList) isMoodleExport() bool {
 	last := len(k.header) - 1
 	if last < 0 || len(k.rows) == 0 || roleOf(k.header[last]).identifies() {

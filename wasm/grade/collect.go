@@ -13,60 +13,59 @@ import (
 	"glassraft/wasm/internal/filekind"
 )
 
-// Files come from students, so these limit the work that one can cause.
+// Files come from students, so these constants limit the work that a file can cause.
 const (
 	// FileBytesMax is the size of the largest file that is read. A spreadsheet of this size has some 30,000 links.
 	FileBytesMax = 32 << 20
-	itemsMax     = 20_000 // in one spreadsheet or archive
+	itemsMax     = 20_000 // files, rows or results in one spreadsheet or archive
 	linksMax     = 100    // in one row or text
-	// A file's links may unpack to unpackedFactor times its size, and to scriptBytesMax more. Real ones about double.
+	// A file's links may unpack to unpackedFactor times its size, plus scriptBytesMax. Real links roughly double.
 	unpackedFactor = 10
 )
 
-// submission is a result that was found, or the reason why there is none.
+// submission is a result that was found, or a file, row or email that should have contained one.
 type submission struct {
-	path           string // of the file, through the archives that it is in
-	source         string // the path, and the row of a spreadsheet
-	key            string // like source, but no other result has it
-	mailPath       string // of the outermost mail that it is attached to, or ""
-	isTopLevelFile bool   // it is the whole of a file that is in no folder or archive
-	fallbackName   string // stands for the student if there is no other name
+	path           string // the file's path, including any enclosing archives
+	source         string // for display: the path and, in a spreadsheet, the row
+	key            string // source, numbered if several results share it
+	mailPath       string // for an attachment, the path of the outermost email
+	isTopLevelFile bool   // the submission is a whole file outside any folder or archive
+	fallbackName   string // shown as the student's name if no other is known
 
-	student         student   // according to the platform, or else the sender
-	sender          student   // according to the row or the mail
-	unlabelledCells string    // those of the row that may name the student, although their headings don't say so
-	rowText         string    // all cells of the row but the results; they may name a partner
-	group           []student // all who have uploaded it together
-	lms             string    // the platform that names the student, or ""
+	student         student   // the uploader, or else the sender
+	sender          student   // from the row or the email, even if there is an uploader
+	unlabelledCells string    // the cells that columns.unlabelled selects, joined by tabs
+	rowText         string    // the row's cells other than results, which may name a partner
+	group           []student // all uploaders
+	lms             string    // the name of the LMS, or ""
 	uploaderSpan    uploaderSpan
 
 	parsed            *parsedScript // nil if there is a problem
 	problem           string
-	isReceipt         bool  // it is in a platform's receipt
-	isDamaged         bool  // it is meant as a result, but can't be read
-	isUnreadable      bool  // it is a file, or a part of one, that can't be read
-	isEmpty           bool  // it is a file with nothing in it
-	fileWithoutResult *File // the file, if it can be read and holds no result
-	isBlank           bool  // it is a row with an empty cell in place of a link
+	isReceipt         bool  // the file is a Blackboard receipt
+	isDamaged         bool  // a link or a script was found, but can't be parsed
+	isUnreadable      bool  // the file, or a part of it, can't be read
+	isEmpty           bool  // the file is empty
+	fileWithoutResult *File // set if the file is readable but contains no result
+	isBlank           bool  // the row's link cell is empty
 }
 
 func (sub submission) isChallenge() bool { return sub.parsed != nil && sub.parsed.result == nil }
 
 func (sub submission) isResult() bool { return sub.parsed != nil && sub.parsed.result != nil }
 
-// mayHoldResult reports whether an entry is a result, or could be one if it could be read.
+// mayHoldResult reports whether a submission is a result, or could be one if it could be read.
 func (sub submission) mayHoldResult() bool {
 	return sub.isResult() || sub.isDamaged || sub.isUnreadable
 }
 
-// lateMark matches Canvas's mark, which comes first under anonymous grading, and a folder or an archive that is called
-// only "late". Elsewhere the word may be part of a name.
+// lateMark matches Canvas's LATE in a file name (at the start, with anonymous grading), and a folder or an archive
+// named just "late". Elsewhere the word may be part of a name.
 var lateMark = regexp.MustCompile(`_(LATE|late)_\d|(^|/)LATE_anon_|(?i:(^|/)late(\.zip)?/)`)
 
-// isLate reports whether a platform or a teacher has marked an upload as late.
+// isLate reports whether an LMS or a teacher has marked an upload as late.
 func (sub submission) isLate() bool { return lateMark.MatchString(sub.path) }
 
-// typedName returns the name in the result, or "".
 func (sub submission) typedName() string {
 	if !sub.isResult() {
 		return ""
@@ -77,12 +76,13 @@ func (sub submission) typedName() string {
 // collector finds the results in one file.
 type collector struct {
 	*reader
-	template    submission // what all entries have in common
-	bytesLeft   int        // for the scripts in links
+	template    submission // the fields that all of the file's submissions share
+	bytesLeft   int        // how many more bytes the file's links may unpack to
 	submissions []submission
 }
 
-// collect returns the entries of a file inside depth archives: at least one, unless the file is an operating system's or a platform's own.
+// collect returns the submissions in a file that is nested in depth archives. There is at least one, unless the file is
+// metadata from an operating system or an LMS.
 func (r *reader) collect(f File, depth int) []submission {
 	if isSystemFile(f.Name) {
 		return nil
@@ -141,7 +141,7 @@ func readText(f File) (string, error) {
 
 var errEmpty = say.Error("it is empty")
 
-// addContent adds the results in a file that is no archive.
+// addContent adds the results in a file that isn't an archive.
 func (c *collector) addContent(content []byte, depth int) error {
 	if isMail, err := c.addMail(content, depth); isMail {
 		return err
@@ -169,7 +169,6 @@ func (c *collector) addContent(content []byte, depth int) error {
 	return nil
 }
 
-// addSheets adds the results in the sheets of a file.
 func (c *collector) addSheets(sheets []sheet) {
 	for i, rows := range sheets {
 		source := clean(c.template.path, sourceLengthMax)
@@ -182,7 +181,7 @@ func (c *collector) addSheets(sheets []sheet) {
 	}
 }
 
-// addRows adds the results in each row of a sheet, and an entry for each row that has none.
+// addRows adds the results in each row of a sheet. A row without a result becomes a submission with a problem.
 func (c *collector) addRows(source string, columns *columns) {
 	fallbackColumn, linkColumn := columns.fallbackNameColumn(), -1
 	if first := slices.IndexFunc(columns.rows, sheetRow.hasResult); first >= 0 {
@@ -194,7 +193,7 @@ func (c *collector) addRows(source string, columns *columns) {
 		sub.source = say.Fill("{file}, row {row}", source, row.number)
 		sub.student, sub.fallbackName = columns.student(row), cmp.Or(row.cell(fallbackColumn), sub.fallbackName)
 		if len(c.submissions) >= itemsMax {
-			sub.student = student{} // The rest may be anybody's.
+			sub.student = student{} // The unread rows could belong to anybody.
 			c.addUnreadable(sub, say.Fill("This row and those below were not read: the file has more than {limit} results. Split it.", itemsMax))
 			return
 		}
@@ -206,14 +205,15 @@ func (c *collector) addRows(source string, columns *columns) {
 	}
 }
 
-// mentionsIn returns the cells of a row without its results, and with the sender's name in one piece. A part of it may be another student's login.
+// mentionsIn joins the cells of a row, except for results. Cells that hold part of the sender's name are replaced by
+// the full name, because a first or last name alone could be another student's login.
 func mentionsIn(row sheetRow, name string) string {
 	cells := slices.DeleteFunc(slices.Clone(row.cells), func(cell string) bool { return strings.Contains(name, cell) || isResultCell(cell) })
 	return strings.Join(append(cells, name), "\t")
 }
 
-// addTexts adds the results in a file's text or a row's cells, and reports whether there were any. Links to challenges count
-// only if there is no result: a student may quote the homework.
+// addTexts adds the results in a file's text or a row's cells, and reports whether it added anything. It looks for
+// links to challenges only if there is no result, because a student may quote the assignment.
 func (c *collector) addTexts(sub submission, texts ...string) bool {
 	for _, prefix := range []string{resultPrefix, lessonPrefix} {
 		var found []foundScript
@@ -236,7 +236,8 @@ func (c *collector) addTexts(sub submission, texts ...string) bool {
 	return false
 }
 
-// findIn returns the script that a text is, or else those that it links to with a word, and the results that are pasted into it.
+// findIn returns the scripts in a text: the text itself if it is a script, or else the links with the given prefix and,
+// for resultPrefix, any pasted results.
 func (c *collector) findIn(text, prefix string) (found []foundScript) {
 	switch {
 	case filekind.IsScript(text):

@@ -15,13 +15,14 @@ import (
 type columns struct {
 	header []string // nil if the sheet has none
 	roles  []role
-	rows   []sheetRow // those below the header
+	rows   []sheetRow // the rows below the header row
 }
 
 // columnsMax limits the columns that can identify a student.
 const columnsMax = 100
 
-// countKnownHeadings returns 0 for a row with an address, which is a student's even if it has a cell such as "Student".
+// countKnownHeadings counts the cells that roleOf recognizes. It returns 0 for a row with an email address, which is
+// data even if it has a cell such as "Student".
 func countKnownHeadings(row sheetRow) (known int) {
 	if slices.ContainsFunc(row.cells, looksLikeAddress) {
 		return 0
@@ -34,7 +35,8 @@ func countKnownHeadings(row sheetRow) (known int) {
 	return known
 }
 
-// findHeader returns the index of the header: the row above the first result that has the most known headings, or -1.
+// findHeader returns the index of the header row, or -1. Of the rows above the first result, it picks the one with the
+// most known column headers.
 func findHeader(rows []sheetRow) int {
 	header, best := -1, 0
 	for i, row := range rows[:min(len(rows), 50)] {
@@ -48,7 +50,8 @@ func findHeader(rows []sheetRow) int {
 	return header
 }
 
-// findUnknownHeader returns the index of the row above the first result, if it has a heading for that column, and otherwise -1.
+// findUnknownHeader returns the index of the row just above the first result, or -1 if that row has no text in the
+// result's column.
 func findUnknownHeader(rows []sheetRow) int {
 	first := slices.IndexFunc(rows, sheetRow.hasResult)
 	if first < 1 || rows[first-1].cell(slices.IndexFunc(rows[first].cells, isResultCell)) == "" {
@@ -57,7 +60,7 @@ func findUnknownHeader(rows []sheetRow) int {
 	return first - 1
 }
 
-// readHeader returns the columns with the roles that their headings give them. at is the index of the header, or -1.
+// readHeader gives each column the role that its header implies. at is the index of the header row, or -1.
 func readHeader(rows []sheetRow, at int) *columns {
 	c := &columns{rows: rows[at+1:]}
 	width := 0
@@ -70,7 +73,7 @@ func readHeader(rows []sheetRow, at int) *columns {
 	}
 	c.header = slices.Clone(rows[at].cells)
 	c.setRolesFrom(rows[at])
-	// Qualtrics has three headers: the ids of the questions, their texts, and its own keys.
+	// Qualtrics writes three header rows: question IDs, question texts and its own keys.
 	for len(c.rows) > 0 && isAnotherHeader(c.rows[0]) {
 		c.setRolesFrom(c.rows[0])
 		c.rows = c.rows[1:]
@@ -78,7 +81,7 @@ func readHeader(rows []sheetRow, at int) *columns {
 	c.rows = slices.DeleteFunc(slices.Clone(c.rows), func(r sheetRow) bool { return slices.Equal(r.cells, rows[at].cells) })
 	for i, r := range c.roles {
 		if r == roleID && len(c.heading(i)) <= len("ID") && c.isRowCounter(i) {
-			c.roles[i] = roleOther // Forms number their answers in such a column.
+			c.roles[i] = roleOther // Forms number their responses in a column called "ID".
 		}
 	}
 	return c
@@ -98,7 +101,7 @@ func (c *columns) setRolesFrom(row sheetRow) {
 
 func (c *columns) heading(i int) string { return sheetRow{cells: c.header}.cell(i) }
 
-// label returns a column's heading, or else its letter.
+// label returns a column's header, or else its letter.
 func (c *columns) label(i int) string { return cmp.Or(clean(c.heading(i), nameLengthMax), letterOf(i)) }
 
 func letterOf(column int) string {
@@ -155,7 +158,8 @@ func (c *columns) count(i int, matches func(cell string) bool) (count int) {
 }
 
 func isShortValue(cell string) bool {
-	return cell != "" && len(cell) <= 100 && !strings.Contains(cell, ":") && !isResultCell(cell) // A colon is in a link or a time.
+	// A colon suggests a link or a time.
+	return cell != "" && len(cell) <= 100 && !strings.Contains(cell, ":") && !isResultCell(cell)
 }
 
 func looksLikeAddress(cell string) bool {
@@ -167,8 +171,9 @@ func looksLikeName(cell string) bool {
 	return isShortValue(cell) && strings.ContainsFunc(cell, unicode.IsLetter) && !strings.ContainsAny(cell, "@0123456789")
 }
 
-// findColumns returns the columns of a sheet with results, and notes which they are. The teacher's choice comes first, then the headings, and
-// then the cells. A column with an unknown heading counts as the name only if the results have the same names.
+// findColumns finds the role of each column in a sheet with results, and reports its conclusion in a note. The
+// teacher's settings take priority, then the column headers, then the cells. A column with an unknown header is used
+// for names only if it agrees with the typed names.
 func (r *reader) findColumns(source string, rows []sheetRow) *columns {
 	at := findHeader(rows)
 	if at < 0 {
@@ -194,8 +199,8 @@ func (r *reader) findColumns(source string, rows []sheetRow) *columns {
 	return c
 }
 
-// checkRoles corrects the roles by the cells. A form that doesn't ask its users to sign in has empty names and the address "anonymous", and
-// Google's user names are addresses.
+// checkRoles corrects roles that the cells contradict. For example, a form without sign-in has empty names and the
+// email address "anonymous", and Google's user names are email addresses.
 func (c *columns) checkRoles() {
 	for i, r := range c.roles {
 		values := c.count(i, func(cell string) bool { return cell != "" })
@@ -210,8 +215,8 @@ func (c *columns) checkRoles() {
 	}
 }
 
-// choose gives a role to the columns that the teacher has named, in place of those that have it. A choice that fits no column is left for
-// other sheets.
+// choose moves a role to the columns that the teacher has named. If this sheet has no such column, it does nothing,
+// since the choice may be meant for another sheet.
 func (r *reader) choose(c *columns, choice string, as role) {
 	chosen := c.named(choice)
 	if len(chosen) == 0 {
@@ -234,7 +239,7 @@ func (r *reader) choose(c *columns, choice string, as role) {
 	}
 }
 
-// named returns the column with a heading or a letter, or two for a choice such as "B+C". It returns nil if one is missing.
+// named looks up a column by header or letter, or two columns for a choice such as "B+C". It returns nil on failure.
 func (c *columns) named(choice string) []int {
 	find := func(label string) int {
 		label = strings.TrimSpace(label)
@@ -257,7 +262,7 @@ func (c *columns) named(choice string) []int {
 	return nil
 }
 
-// offerColumns lets the teacher choose among the columns of a sheet.
+// offerColumns adds a sheet's columns to those that the teacher can choose from.
 func (r *reader) offerColumns(c *columns) {
 	for i := range c.roles {
 		hasValues := slices.ContainsFunc(c.rows, func(row sheetRow) bool { return isShortValue(row.cell(i)) })
@@ -267,7 +272,8 @@ func (r *reader) offerColumns(c *columns) {
 	}
 }
 
-// findNamesOfResults gives the role of the name to a column, or to two next to each other, that has the name in most of the results.
+// findNamesOfResults looks for a column, or a pair of columns, that agrees with most of the typed names, and marks it
+// as the name.
 func (c *columns) findNamesOfResults() {
 	const rowsMax = 30
 	sample := c.rows[:min(len(c.rows), rowsMax)]
@@ -320,7 +326,8 @@ func (c *columns) describe() string {
 	return say.Join("{first}; {second}", parts...)
 }
 
-// student returns the student of a row. Of several columns with one role, the first counts: forms put the verified ones first.
+// student returns the student in a row. If several columns have the same role, the first takes priority, because forms
+// put verified fields first.
 func (c *columns) student(row sheetRow) (s student) {
 	var names [roleLastName + 1]string
 	for i, r := range c.roles {
@@ -334,7 +341,7 @@ func (c *columns) student(row sheetRow) (s student) {
 			names[r] = cmp.Or(names[r], cell)
 		}
 	}
-	// Next to a column for one part of the name, "Name" or "Nombre" is the other part.
+	// If only the first or the last name has its own column, a column headed "Name" or "Nombre" holds the other part.
 	name, first, last := names[roleName], names[roleFirstName], names[roleLastName]
 	hasBothParts := name != "" && student{name: name}.mayBeCalled(fullName(first, last))
 	if !hasBothParts {
@@ -344,18 +351,20 @@ func (c *columns) student(row sheetRow) (s student) {
 	return s
 }
 
-// unlabelled returns the only column that may name the student, if none is known to. "Student 1" and "Student 2" count as one.
+// unlabelled guesses which column names the student when no column has an identifying role. It returns nothing if there
+// are several candidates, unless their headers differ only in digits, like "Student 1" and "Student 2".
 func (c *columns) unlabelled() []int {
 	list := c.unknownWith(func(cell string) bool { return looksLikeName(cell) || looksLikeID(cell) || looksLikeAddress(cell) })
 	question := func(i int) string { return digit.ReplaceAllString(c.heading(i), "") }
 	mustGuess := !c.has(role.identifies) && len(list) > 0 && question(list[0]) == question(list[len(list)-1])
 	return c.where(func(i int, _ role) bool {
-		asksForAuthor := question(i) == "" || roleOf(question(i)).identifies() // Another question may be about anybody.
+		asksForAuthor := question(i) == "" || roleOf(question(i)).identifies() // Other questions could be about anybody.
 		return mustGuess && asksForAuthor && question(i) == question(list[0])
 	})
 }
 
-// fallbackNameColumn returns the only column that could have the names in a sheet without a header, or -1. It labels results that have no name.
+// fallbackNameColumn returns the only column that looks like names in a sheet without a header row, or -1. It is used
+// to label results that have no typed name.
 func (c *columns) fallbackNameColumn() int {
 	if candidates := c.unknownWith(looksLikeName); c.header == nil && len(candidates) == 1 {
 		return candidates[0]

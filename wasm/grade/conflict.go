@@ -10,7 +10,8 @@ import (
 	"glassraft/core/say"
 )
 
-// Somebody who is not in the class list can have the name of a student, or a login that contains theirs.
+// This file looks for signs that a match is wrong. For example, somebody who is not in the class list can have the same
+// name as a listed student, or a login that contains that student's login.
 
 var (
 	extensions = regexp.MustCompile(`(?i)\.(txt|zip|html?|docx|odt|md|pdf|eml|mbox|csv|xlsx|ods)\b`)
@@ -19,7 +20,7 @@ var (
 	idEnd      = regexp.MustCompile(`^([.@][\p{Latin}\d-]+)+`)
 )
 
-// contraryName returns a name that speaks against the student whom the clues of an entry fit, or "".
+// contraryName returns a name in a submission that suggests that it isn't from the given student, or "".
 func (r *roster) contraryName(v evidence, student int) string {
 	for _, name := range []string{v.sender.name, v.typedName()} {
 		if r.contradicts(name, student, v.all) || r.hasClassmatesOrder(name, student) {
@@ -34,7 +35,8 @@ func (r *roster) contraryName(v evidence, student int) string {
 	return ""
 }
 
-// hasClassmatesOrder reports whether a name has a student's words, but in the order of a classmate's, as with Ana Ruiz Gil and Ana Gil Ruiz.
+// hasClassmatesOrder reports whether a name has the same words as the student's, but in the order of a classmate's
+// name, as with Ana Ruiz Gil and Ana Gil Ruiz.
 func (r *roster) hasClassmatesOrder(name string, student int) bool {
 	spaced := func(text string) string { return " " + strings.Join(words(text), " ") + " " }
 	isInOrder := func(i int) bool {
@@ -45,8 +47,9 @@ func (r *roster) hasClassmatesOrder(name string, student int) bool {
 	return slices.Contains(closest, student) && !isInOrder(student) && slices.ContainsFunc(closest, isInOrder)
 }
 
-// contradicts reports whether a typed name speaks against the student whom the clues fit. With an id, the name must be closest to that
-// student's alone. Without one, it must add nothing to that student's name.
+// contradicts reports whether a name rules out student i, whom the clues match. If a clue has the student's ID, the
+// name must resemble theirs more than any classmate's. Without an ID, it must not be the student's name with extra
+// words, which could belong to somebody else.
 func (r *roster) contradicts(name string, i int, clues []clue) bool {
 	fits := func(c clue) bool { return slices.Contains(c.students, i) }
 	found := r.scanTypedName(name)
@@ -72,7 +75,8 @@ func shareAlphabet(a, b string) bool {
 	return false
 }
 
-// describeLongerID returns a note if a clue is only a part of a login or an address. Any domain fits a student whose address is unknown.
+// describeLongerID returns a warning if a clue is only part of a longer login or email address. A domain after the clue
+// is accepted if the class list has no email address for the student.
 func (r *roster) describeLongerID(c clue) string {
 	before, after, _ := strings.Cut(extensions.ReplaceAllString(c.context, " "), c.text)
 	start, end := idStart.FindString(before), idEnd.FindString(after)
@@ -86,7 +90,8 @@ func (r *roster) describeLongerID(c clue) string {
 	return describePartialMatch(start + c.text + end)
 }
 
-// unlistedID returns a word next to a student's name that the class list lacks, and that looks like their id, login or address, or "".
+// unlistedID returns a word near a student's name that looks like an ID, a login or an email address but is not in the
+// class list. It returns "" if there is none.
 func (r *roster) unlistedID(name clue, student int) string {
 	s := r.students[student]
 	ids := slices.Concat(s.ids, idKeys(s), r.rows[student].filled(r.logins))
@@ -104,7 +109,7 @@ func (r *roster) unlistedID(name clue, student int) string {
 	return ""
 }
 
-// shapeOf returns what similar ids share: their letters, or else their length.
+// shapeOf reduces an ID to its letters or, if it has none, to its length, so that IDs of the same format are equal.
 func shapeOf(id string) string {
 	letters := strings.FieldsFunc(strings.ToLower(id), func(r rune) bool { return !unicode.IsLetter(r) })
 	return cmp.Or(strings.Join(letters, "."), strings.Repeat("0", len(strings.TrimLeft(id, "#'"))))

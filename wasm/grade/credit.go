@@ -7,7 +7,7 @@ import (
 	"glassraft/core/say"
 )
 
-// credit returns the match of an entry that counts for some students, with what the teacher should check. Nothing here changes a grade.
+// credit returns a match that credits a submission to students, and adds any doubts. Doubts never change a grade.
 func (r *roster) credit(v evidence, students []int) match {
 	fitting := slices.DeleteFunc(slices.Clone(v.all), func(c clue) bool { return !overlap(c.students, students) })
 	first := fitting[0]
@@ -33,8 +33,8 @@ func (r *roster) credit(v evidence, students []int) match {
 	return m
 }
 
-// doubtMatchingClues adds a doubt for a name that namesakes share, unless a whole id stands next to it. It also adds the first
-// clue's own doubt, unless another clue settles that.
+// doubtMatchingClues adds a doubt if several students share the matched name, unless an ID with the same origin tells
+// them apart. It also adds the first clue's own doubt, unless another clue confirms the first.
 func (m *match) doubtMatchingClues(clues []clue) {
 	first := clues[0]
 	detail := slices.MinFunc(clues, func(a, b clue) int { return len(a.students) - len(b.students) })
@@ -59,8 +59,9 @@ func (m *match) doubtMatchingClues(clues []clue) {
 	}
 }
 
-// doubtPath adds a doubt for stray words, and for a lone login that is also a classmate's name. It also doubts a name that may be
-// an unlisted person's: one next to an unknown id, or one in a longer text if the result is unsigned.
+// doubtPath adds a doubt for each stray, and another if the only clue is a login that is also a classmate's name. It
+// also doubts a name that could belong to somebody outside the class: a name next to an unlisted ID, or a name inside a
+// longer text when the submission has no typed name or sender's name.
 func (r *roster) doubtPath(m *match, v evidence) {
 	for _, c := range v.strays {
 		m.addDisagreement(c)
@@ -80,8 +81,8 @@ func (r *roster) doubtPath(m *match, v evidence) {
 	}
 }
 
-// doubtStatedNames adds a doubt for an unlisted sender, and for a signature that doesn't fit. If a platform or an address identifies the
-// student, the signature gets a note only if it points to a classmate.
+// doubtStatedNames adds a doubt if the sender is not in the class list, or if the typed name doesn't match. If an LMS
+// or an email address identifies the student, the typed name is doubted only if it suggests a classmate.
 func (r *roster) doubtStatedNames(m *match, v evidence) {
 	isKnownByLogin := m.mainClue.kind == kindLogin && m.mainClue.text == v.unlistedSender.text
 	if v.unlistedSender.doubt != "" && !isKnownByLogin {
@@ -89,25 +90,26 @@ func (r *roster) doubtStatedNames(m *match, v evidence) {
 	}
 	name := v.typedName()
 	fitsListed := slices.ContainsFunc(m.students, func(i int) bool { return r.students[i].mayBeCalled(name) })
-	// If the sender has that name, too, the match has already said so.
+	// If the sender uses the same name, the mismatch has already been reported.
 	fitsSender := v.student.name != "" && !v.student.isFromCanvas && !v.typedNameDiffers()
 	namesOther := slices.ContainsFunc(v.typed, func(c clue) bool { return !c.isWeakNumber() && !overlap(c.students, m.students) })
 	for _, c := range r.scanAll(name) {
-		if c.mayBeWord && !overlap(union(c.students, r.withWord(c.text)), m.students) { // A classmate's login is no clue, but worth a note.
+		if c.mayBeWord && !overlap(union(c.students, r.withWord(c.text)), m.students) {
+			// scanTypedName may have dropped this classmate's login, but it still deserves a note.
 			m.others, namesOther = union(m.others, c.students), true
 		}
 	}
 	isOdd := !fitsListed && !fitsSender && (!v.hasRecordOf(m.students) || r.fitsClassmate(name, m.students...))
 	switch {
-	case len(v.external) == 0: // The signature is the clue.
+	case len(v.external) == 0: // The match is based on the typed name itself.
 	case len(v.group) > 1 && !v.typedNameDiffers():
-		m.others = nil // It names another member.
+		m.others = nil // The typed name is that of a member of the group.
 	case namesOther || isOdd:
 		m.addDoubt(describeTypedName(name))
 	}
 }
 
-// addDisagreement records a clue that fits other students. doubtSigners describes the name in a result.
+// addDisagreement records a clue that matches other students. For the typed name, doubtStatedNames adds the doubt.
 func (m *match) addDisagreement(c clue) {
 	m.others = union(m.others, c.students)
 	if c.origin != originTypedName {

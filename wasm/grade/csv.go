@@ -76,10 +76,10 @@ func fromText(cell string) string {
 	return strings.Join(parts, ";")
 }
 
-// plainID matches an id that no spreadsheet program can take for a formula.
+// plainID matches an ID that no spreadsheet program can take for a formula.
 var plainID = regexp.MustCompile(`^([+-]\d+|[^=+@＝＋－＠;"\s-][^;]*)$`)
 
-// asID returns an id as it is, because a platform must find it again. Only a formula gets an apostrophe.
+// asID escapes an ID only if it could be a formula, because an LMS has to recognize the ID on import.
 func asID(cell string) string {
 	if plainID.MatchString(cell) {
 		return cell

@@ -1,26 +1,46 @@
-// Package grade checks the results that students hand in against a teacher's challenges. The command grade and the page's
-// worker both call it, so they give the same table.
-//
-// Nothing in a result is trusted. Its copy of the challenge is compared with the teacher's, but never run, and its moves are
-// played on the teacher's. Whatever can't be read gets a row that says why, and has no effect on the other rows.
-//
-// It reads no files itself, and can't know who wrote a result. It goes by who handed it in. With a class list, the clues to that are the list's
-// own ids, addresses and names in the result's path and row; without one, it has only what a platform, a form or a mail says. Whatever it
-// guesses gets a note, and a result whose clues have no student in common counts for nobody.
-//
-// Read grade.go, and then:
-//
-//   - challenges.go (which challenges count), play.go and identical.go;
-//   - reader.go and collect.go (where results are found), with a file for each format, and number_format.go (how a workbook shows a value);
-//   - platforms.go, columns.go and headings.go (who sent it);
-//   - class.go and class_rows.go (the class list), roster.go (its indexes) and roster_names.go (whom a name fits);
-//   - match.go, weigh.go (which student sent it) and credit.go (the notes on that);
-//   - clues.go, scan.go, sender.go, conflict.go, path_names.go, assign.go and side_files.go;
-//   - gradebook.go, gradebook_notes.go and gradebook_import.go (what an import can overwrite);
-//   - fill.go (the teacher's own file), points.go (what a column is worth) and splice.go (how only its cells change).
-//
-// For example:
+// Package grade grades homework. It finds the results in the files that students hand in, replays their moves on the
+// teacher's challenges, and works out which student to credit. The glassraft grade command and the web app's worker both
+// call it, so they produce the same table. docs/grading.md describes the behaviour for teachers.
 //
 //	t, err := grade.Grade(grade.Input{Challenges: mine, Results: handedIn})
 //	fmt.Print(grade.CSV(t))
+//
+// Nothing in a result is trusted. Its copy of the challenge is compared with the teacher's, but never run. A file that
+// can't be read gets a row that says why, and doesn't affect the other rows. The package does no file I/O of its own.
+//
+// It can't know who wrote a result, so it credits whoever handed it in. A guess gets a note, and if the evidence points
+// to different students, the teacher has to choose.
+//
+// # Terms
+//
+//	result      a script with a copy of a challenge, a student's name and their moves; a link can encode one
+//	submission  a result that was handed in, or a file, row or email that should have contained one
+//	course      Glassraft's built-in challenges
+//	LMS         a learning management system, such as Canvas or Moodle
+//	class list  the teacher's spreadsheet of students; a listed name or ID is one that appears in it
+//	gradebook   a table with each listed student's scores
+//	group       students who share a value in a column such as "Team", or who uploaded a file together
+//	section     a division of the class, such as a tutorial group, whose members hand in separately
+//	typed name  the name that a student typed into a result
+//	uploader    the student who handed in a file, according to the LMS
+//	sender      the student named by a form response or by an email's From header
+//	identifier  a listed email address, ID, login, full name or group name
+//	clue        an identifier found in a submission, or its sender or uploader, with the students that it matches
+//	stray       words in a path that aren't a clue but suggest another student, such as a surname alone
+//	doubt       a warning that a submission may belong to somebody else; it becomes a note in the gradebook
+//
+// In the code, heading means one column's header, and header means the whole header row.
+//
+// # Reading order
+//
+// Start with Grade in grade.go. The other main files are:
+//
+//   - Challenges: challenges.go loads them, play.go replays the moves, and identical.go finds equal solutions.
+//   - Finding submissions: reader.go and collect.go, and a file for each format, such as archive.go or workbook.go.
+//   - Uploaders and senders: platforms.go reads LMS file names, and columns.go and headings.go interpret spreadsheets.
+//   - The class list: class.go and class_rows.go parse it, and roster.go and roster_names.go index it.
+//   - Matching students: match.go is the entry point. clues.go, scan.go, sender.go and path_names.go collect clues and
+//     strays, weigh.go and conflict.go decide, and credit.go adds doubts. assign.go reads the teacher's manual matches.
+//   - The gradebook: gradebook.go and gradebook_notes.go build it, and gradebook_import.go writes it as CSV for an LMS.
+//   - Writing scores into the class list: fill.go, points.go and splice.go.
 package grade

@@ -15,13 +15,15 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// Excel saves CSV in the code page of its Windows, and nothing in the file says which that is. So each is tried. The right one gives words
-// that are known from elsewhere: a heading, or a name inside a link. Without such words, the most plausible one is a guess.
+// Excel saves CSV in the local Windows code page, and the file doesn't say which one. So we try each encoding, and
+// prefer the one that produces known words: a column header, or a name from a result. Failing that, we pick the one
+// with the fewest implausible characters.
 
 // sampleBytesMax limits how much of a file is decoded in each encoding.
 const sampleBytesMax = 16 << 10
 
-// charsetFor returns the function that decodes a file which isn't Unicode, and notes how. names are those that the file may contain.
+// charsetFor returns a function that decodes a non-Unicode file, and adds a note about the encoding that it used. names
+// are names that the file is likely to contain.
 func (r *reader) charsetFor(source string, names []string) func([]byte) string {
 	return func(content []byte) string {
 		source := say.Verbatim(clean(source, sourceLengthMax))
@@ -49,7 +51,7 @@ func validateEncoding(name string) error {
 	return nil
 }
 
-// decodeAs returns a text in an encoding. If that is unknown, it falls back on fromDamagedUTF8.
+// decodeAs decodes content from the named encoding. If the name is unknown, it falls back on fromDamagedUTF8.
 func decodeAs(name string, content []byte) string {
 	if e, err := htmlindex.Get(name); err == nil {
 		if text, err := e.NewDecoder().Bytes(content); err == nil {
@@ -59,7 +61,7 @@ func decodeAs(name string, content []byte) string {
 	return fromDamagedUTF8(content)
 }
 
-// fromDamagedUTF8 reads whatever isn't UTF-8 as Windows-1252, so that one bad byte doesn't spoil the other names.
+// fromDamagedUTF8 decodes UTF-8, but reads invalid bytes as Windows-1252, so that one bad byte doesn't spoil the rest.
 func fromDamagedUTF8(content []byte) string {
 	var b strings.Builder
 	for len(content) > 0 {
@@ -100,11 +102,11 @@ func namesInLinks(text string) (names []string) {
 // decoding is a file's sample in one encoding.
 type decoding struct {
 	encoding, text string
-	knownWords     int // the number of words that are known from elsewhere
+	knownWords     int // the number of words that are known names or column headers
 	oddities       int
 }
 
-// guessEncoding returns the likeliest encoding, and those that give another text which is about as likely.
+// guessEncoding returns the likeliest encoding, and others that are about as likely but give a different text.
 func guessEncoding(content []byte, names []string) (best string, rivals []string) {
 	known := map[string]bool{}
 	for _, name := range names {
@@ -124,7 +126,7 @@ func guessEncoding(content []byte, names []string) (best string, rivals []string
 	slices.SortStableFunc(all, func(a, b decoding) int { return cmp.Or(b.knownWords-a.knownWords, a.oddities-b.oddities) })
 	const rivalsMax = 3
 	for _, d := range all[1:] {
-		// One oddity may be a real sign or an unusual name. If even the best has some, none is convincing.
+		// Allow one extra oddity, which may be a real symbol or an unusual name, and more if even the best has some.
 		isAsLikely := d.knownWords == all[0].knownWords && d.oddities <= 2*all[0].oddities+1
 		if isAsLikely && len(rivals) < rivalsMax {
 			rivals = append(rivals, d.encoding)
@@ -133,7 +135,8 @@ func guessEncoding(content []byte, names []string) (best string, rivals []string
 	return all[0].encoding, rivals
 }
 
-// sampleOf returns the first cells of a file that aren't ASCII, one on each line. No encoding uses the separators inside a character.
+// sampleOf returns a file's first non-ASCII cells, one per line. Splitting before decoding is safe, because no encoding
+// uses these separator bytes inside a character.
 func sampleOf(content []byte) (sample []byte) {
 	isSeparator := func(r rune) bool { return strings.ContainsRune(",;\t\r\n\"<>/", r) }
 	for cell := range bytes.FieldsFuncSeq(content, isSeparator) {
@@ -163,7 +166,7 @@ func (d *decoding) rate(known map[string]bool) {
 	}
 }
 
-// isImplausible reports whether names and headings hardly ever have a character after two others.
+// isImplausible reports whether r is unlikely to follow the two characters in before, in a name or a column header.
 func isImplausible(before [2]rune, r rune) bool {
 	isAccented := func(r rune) bool { return r >= utf8.RuneSelf && unicode.Is(unicode.Latin, r) }
 	previous := before[1]

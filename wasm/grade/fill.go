@@ -17,9 +17,10 @@ const (
 	pointsMax       = 100_000
 )
 
-// gradeColumns returns the columns of the class list that can take a grade. A role that was only guessed doesn't rule one out.
+// gradeColumns returns the class list's columns that may receive grades. It excludes a column only if its header says
+// that it identifies students, not if that was guessed from its cells.
 func (k *classList) gradeColumns() (list []int) {
-	if k.header == nil { // The numbers of a numbered list get a column that the file lacks.
+	if k.header == nil { // splitListNumbers may have added a column that the file lacks.
 		return nil
 	}
 	for i := range min(max(len(k.header), len(k.roles), k.width), gradeColumnsMax) {
@@ -30,7 +31,7 @@ func (k *classList) gradeColumns() (list []int) {
 	return list
 }
 
-// offeredColumns returns the grade columns that have a heading, and seem to identify nobody.
+// offeredColumns returns the grade columns that have a header and don't appear to identify students.
 func (k *classList) offeredColumns() []int {
 	return slices.DeleteFunc(k.gradeColumns(), func(i int) bool { return k.heading(i) == "" || i < len(k.roles) && k.roles[i].identifies() })
 }
@@ -55,10 +56,11 @@ func (k *classList) offerGradeColumns() (list []table.Column) {
 	return list
 }
 
-// referenceTo returns a name such as C:C, which means that column even if another has the heading C.
+// referenceTo returns a name such as C:C, which selects the third column even if another column's header is "C".
 func referenceTo(column int) string { return letterOf(column) + ":" + letterOf(column) }
 
-// findGradeColumn returns the only column with a heading or a letter, or else with some whole words of a heading.
+// findGradeColumn looks up a column by its header or letter, or else by whole words from its header. The match must be
+// unique.
 func (k *classList) findGradeColumn(name string) (int, error) {
 	wanted := strings.ToUpper(clean(name, nameLengthMax))
 	found := slices.DeleteFunc(k.gradeColumns(), func(i int) bool {
@@ -80,10 +82,11 @@ func (k *classList) findGradeColumn(name string) (int, error) {
 	return 0, say.Error("the class list has no column “{column}” for grades (it has {columns}); to use a new column, first give it a header in the file", quoted(name), cmp.Or(say.Commas(k.describeColumns(k.offeredColumns())), say.Text("none")))
 }
 
-// headingWord matches a word, or a number with all its parts.
+// headingWord matches a word, or a compound number such as 1.2 or 1B.
 var headingWord = regexp.MustCompile(`\p{Han}|(PRE-|POST-)?([^\P{L}\p{Han}]\pM*)+|\d+([.,/_–-]\d+|[.-]?[A-Z]\b| ?\([A-Z]\))*`)
 
-// spacedWords returns the words of a heading with a space on each side, so that “HW1” is in “HW 1”, but not in “HW10”, “HW 1.2” or “HW 1b”.
+// spacedWords returns the words of a column header with a space on each side, so that “HW1” is in “HW 1”, but not in
+// “HW10”, “HW 1.2” or “HW 1b”.
 func spacedWords(text string) string {
 	var folded []string
 	for _, word := range headingWord.FindAllString(strings.ToUpper(text), -1) {
@@ -99,7 +102,7 @@ func (k *classList) describeColumns(columns []int) (list []string) {
 	return list
 }
 
-// applyFills gives the assignments the columns and the points that the teacher has chosen. If it fails, it changes none.
+// applyFills sets each assignment's column and points to the teacher's choices. On error, it changes nothing.
 func (g *gradebook) applyFills(fills []table.Fill) (err error) {
 	k, filled := g.roster, slices.Clone(g.assignments)
 	if k.sheets > 1 {
@@ -148,7 +151,8 @@ type edit struct {
 	text        string
 }
 
-// fill returns the teacher's file with the scores of a gradebook. It adds a note to each student whose grade stays in their place.
+// fill returns a copy of the class list with the scores filled in. It adds a note to a student's row in book if an
+// existing grade is replaced or kept instead of the score, or if their cell can't be filled safely.
 func (g *gradebook) fill(book *table.Gradebook) *table.Filled {
 	k, filled := g.roster, &table.Filled{}
 	var columns []int
@@ -168,9 +172,9 @@ func (g *gradebook) fill(book *table.Gradebook) *table.Filled {
 				old := clean(row.cell(column), nameLengthMax)
 				text, remark := k.replacement(old, g.sum(s, column))
 				switch {
-				case row.width > k.width: // A separator in a name may have moved its cells.
+				case row.width > k.width: // An unquoted separator in a name may have shifted the cells.
 					text, remark = "", say.Fill("Row {row} has more cells than the header, so it stays as it is.", row.number)
-				case other >= 0: // They may be for different assignments.
+				case other >= 0: // The rows may be for different assignments.
 					text, remark = "", say.Fill("This student's rows {first} and {second} differ, so none is filled in. Keep only the one that you mean.",
 						rows[0].number, rows[other].number)
 				}
@@ -200,12 +204,13 @@ func (g *gradebook) sum(s *table.Student, column int) float64 {
 	return sum
 }
 
-// placeholders are what platforms write into a cell that has no grade yet.
+// placeholders are what LMSs write into a cell that has no grade yet.
 var placeholders = []string{"", "-", "--", "–", "—", "needs grading", "needs marking", "not graded", "ungraded"}
 
 func isPlaceholder(cell string) bool { return slices.Contains(placeholders, strings.ToLower(cell)) }
 
-// replacement returns the text that replaces a grade, or "" if that stays, and what the teacher should know. points is what sum returns.
+// replacement returns the new text for a grade cell, or "" to leave it unchanged, and a note for the teacher. points is
+// the result of gradebook.sum.
 func (k *classList) replacement(old string, points float64) (text, remark string) {
 	if points >= 0 {
 		text = formatPoints(points)

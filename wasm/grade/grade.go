@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// File is a file of any kind.
+// File is an input file, whose content is read on demand.
 type File struct {
 	Name string // its path, with slashes
 	Size int64  // in bytes; Read is not called if the file is too large
@@ -24,24 +24,25 @@ func Text(name, content string) File {
 
 // Input is what there is to grade.
 type Input struct {
-	Challenges []File   // the teacher's: scripts, or texts with links to them
-	Course     []string // the scripts of the course's challenges; one with the title of a teacher's challenge doesn't count
-	// Linked returns the script of the course's challenge with a name, or "". If the teacher links to some, the rest of Course doesn't count.
+	Challenges []File   // the teacher's challenges, as scripts or as texts with links
+	Course     []string // the course's scripts; a teacher's challenge replaces one with the same title
+	// Linked returns the script of the named course challenge, or "". If Challenges links to any course challenge,
+	// Course is ignored.
 	Linked  func(name string) string
 	Results []File // results, texts with links, mail, spreadsheets and zip archives
 	Class   []File // a class list, for a gradebook; at most one
-	// FindsClass looks for a class list among the results, unless there is Class.
+	// FindsClass makes Grade look for a class list in Results if Class is empty.
 	FindsClass bool
 	table.Settings
-	// Played is an optional cache. Grade plays only the moves that it lacks, and adds their outcomes.
+	// Played is an optional cache. Grade replays only the moves that aren't in it, and adds their outcomes.
 	Played Played
 	// Each calls play once for each index below count, in any order and possibly in parallel, and returns when all are done.
 	// If it is nil, a plain loop does that.
 	Each func(count int, play func(index int))
 }
 
-// Grade returns a row for each result, in the order of the files' names. It fails only because of the teacher's own input: a file without a
-// challenge that can be played, a class list without students, or a setting that fits nothing.
+// Grade returns a table with a row for each submission, ordered by file name. Only the teacher's own input can make it
+// fail, such as a file without a playable challenge, a class list without students, or a setting that matches nothing.
 func Grade(in Input) (*table.Table, error) {
 	set, err := newChallenges(in)
 	if err != nil {
@@ -68,7 +69,9 @@ func Grade(in Input) (*table.Table, error) {
 	}
 
 	t := &table.Table{Offered: set.offer(submissions)}
-	if !set.hasOwn() { // An offered file is probably the teacher's. Once they have given another, it gets a row.
+	if !set.hasOwn() {
+		// An offered challenge is probably the teacher's own, so it gets no row unless the teacher has supplied
+		// another.
 		submissions = slices.DeleteFunc(submissions, func(sub submission) bool { return isOffered(sub, t.Offered) })
 	}
 	set.playAll(submissions, in.Each)
@@ -106,7 +109,7 @@ func (in Input) classCandidates() []File {
 	return slices.DeleteFunc(slices.Clone(in.Results), func(f File) bool { return strings.Contains(f.Name, "/") })
 }
 
-// namesOf returns all names that came with some results.
+// namesOf returns the uploaders' or senders' names and the typed names.
 func namesOf(submissions []submission) (names []string) {
 	for _, sub := range submissions {
 		names = append(names, sub.student.name, sub.typedName())
@@ -114,7 +117,7 @@ func namesOf(submissions []submission) (names []string) {
 	return names
 }
 
-// check returns an entry with its row.
+// check builds the table row for a submission.
 func (s *challengeSet) check(sub submission) checked {
 	c := checked{submission: sub}
 	c.row = table.Row{
@@ -146,7 +149,8 @@ func (s *challengeSet) check(sub submission) checked {
 
 const markedLate say.Text = "It is marked as late."
 
-// nameRows puts a student from the class list into each row for which no platform or form names one.
+// nameRows puts the matched student into each row that has no uploader or sender, unless the match is based only on the
+// typed name.
 func (r *roster) nameRows(submissions []checked) {
 	for i := range submissions {
 		c := &submissions[i]
@@ -171,7 +175,7 @@ func listUnreadable(submissions []checked) (list []table.Unreadable) {
 	return list
 }
 
-// judge finds the challenge and the outcome of a submission, and returns the row's note.
+// judge fills in a submission's challenge and outcome, and returns the row's note.
 func (s *challengeSet) judge(c *checked) say.Text {
 	parsed, row := c.parsed, &c.row
 	row.Challenge = parsed.title
@@ -197,7 +201,8 @@ func (s *challengeSet) judge(c *checked) say.Text {
 	return c.outcome.Note
 }
 
-// typedNameDiffers reports whether the name in a result fits nobody who has handed it in.
+// typedNameDiffers reports whether the uploader or sender is known, and the typed name matches neither them nor a
+// member of their group.
 func (sub submission) typedNameDiffers() bool {
 	fits := func(s student) bool { return s.mayBeCalled(sub.typedName()) }
 	return !sub.student.isZero() && !fits(sub.student) && !slices.ContainsFunc(sub.group, fits)
@@ -213,7 +218,7 @@ func describeAlteration(differences string) string {
 	return say.Fill("The challenge was altered: it differs in {differences}.", differences)
 }
 
-// scriptWith returns a result with the teacher's words in place of the student's copy.
+// scriptWith returns the teacher's challenge followed by a student's moves.
 func (k *knownChallenge) scriptWith(result *script.Moves) string {
 	if k.playerText == "" {
 		k.playerText = k.challenge.Text()

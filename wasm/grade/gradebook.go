@@ -9,38 +9,37 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// checked is an entry with what became of it.
+// checked is a submission with everything that grading has found out about it.
 type checked struct {
 	submission
 	row       table.Row
-	challenge *knownChallenge // the one that it is meant for, even if it was altered; nil if that is unknown
+	challenge *knownChallenge // set even if the student's copy was altered; nil if unknown
 	outcome   *Outcome        // nil unless the moves were played
 	clues     []clue
 	match     match
 }
 
-// gradebook gives each student of a class a score for each challenge that was set.
+// gradebook computes each student's score for each of the teacher's challenges.
 type gradebook struct {
 	roster       *roster
 	assignments  []assignment
-	isFilled     bool                // the teacher has chosen the columns, and gets their own file back
+	isFilled     bool                // the scores go into columns of the class list instead of a new file
 	handedIn     [][]*checked        // by student
-	mentionedIn  [][]*checked        // by student: what doesn't count for them, although a clue fits them
-	unattributed []*checked          // what could be anybody's
-	byPhrase     map[string]*checked // the first result that contains each phrase, by groupKey
-	seeds        map[solution][]int
+	mentionedIn  [][]*checked        // by student: submissions that point to them but aren't credited to them
+	unattributed []*checked          // submissions that could be anybody's
+	byPhrase     map[string]*checked // maps a phrase's groupKey to the first result that contains it
+	seeds        map[solution][]int  // for each quiz seed, the students who used it
 }
 
-// assignment is a challenge that was set.
+// assignment is one of the teacher's challenges, as a column of the gradebook.
 type assignment struct {
 	*knownChallenge
 	heading          string
 	points           float64
 	column           int   // in the class list, or -1
-	ambiguousColumns []int // the columns with its title, if there are several
+	ambiguousColumns []int // set if several columns have the challenge's title
 }
 
-// makeGradebook returns the gradebook of a class.
 func (r *reader) makeGradebook(k *roster, set *challengeSet, submissions []checked) *table.Gradebook {
 	g := &gradebook{
 		roster:      k,
@@ -88,7 +87,7 @@ func (r *reader) makeGradebook(k *roster, set *challengeSet, submissions []check
 	return book
 }
 
-// handIn gives a result to its students.
+// handIn records a submission under the students that it is credited to or points to.
 func (g *gradebook) handIn(r *checked) {
 	for _, i := range r.match.students {
 		g.handedIn[i] = append(g.handedIn[i], r)
@@ -109,7 +108,8 @@ func (g *gradebook) handIn(r *checked) {
 	}
 }
 
-// listUpload adds a result to those that the teacher can give to students, and to those that match nobody.
+// listUpload adds a submission to book.Uploads, where the teacher can reassign it, and to book.Unmatched if it is
+// credited to nobody.
 func listUpload(book *table.Gradebook, r *checked) {
 	m, source := r.match, clean(r.key, sourceLengthMax)
 	why := say.Sentences(m.doubts...)
@@ -169,7 +169,7 @@ func (g *gradebook) grade(i int) table.Student {
 	if note := g.describeGroupsResult(i); row.HasNothing && note != "" {
 		row.HasNothing, notes = false, append(notes, note)
 	}
-	row.HasNothing = row.HasNothing && len(g.mentionedIn[i]) == 0 // They may be the partner of a classmate.
+	row.HasNothing = row.HasNothing && len(g.mentionedIn[i]) == 0 // A student who is mentioned may be a partner.
 	row.Total, row.NeedsLook = formatPoints(total), len(notes) > 0
 	if row.HasNothing {
 		notes = slices.Insert(notes, 0, say.Text("Handed in nothing."))
@@ -186,8 +186,9 @@ func (g *gradebook) earlierGrade(student int, a assignment) string {
 	return ""
 }
 
-// score returns the points for a student's best attempt, which may be nil. earlier is the grade that the platform has. An import overwrites
-// that even with an empty cell, so score keeps it unless the student has solved the challenge, and a solution is worth at least as much.
+// score returns the points for a student's best attempt, which may be nil. earlier is the grade that the LMS already
+// has. An import overwrites it even with an empty cell, so score repeats it, unless the student has solved the
+// challenge and earns at least as much.
 func (g *gradebook) score(a assignment, best *checked, earlier string) (score string, remark say.Text) {
 	isSolved := best != nil && best.row.Solved
 	hasGrade := strings.Trim(earlier, "0.,% ") != ""

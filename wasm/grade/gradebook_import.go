@@ -9,14 +9,16 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// canvasAssignment matches the heading of an assignment in Canvas, such as "Homework 3 (8812)".
+// canvasAssignment matches the column header of an assignment in Canvas, such as "Homework 3 (8812)".
 var canvasAssignment = regexp.MustCompile(`^(.*) \(\d+\)$`)
 
-// moodleGradeItem matches the heading of a grade item in Moodle, such as "Assignment: Homework 3 (Real)". Only an activity has the first part.
+// moodleGradeItem matches a Moodle column header such as "Assignment: Homework 3 (Real)". Only activities have the
+// prefix before the colon.
 var moodleGradeItem = regexp.MustCompile(`^([^:：]+[:：] ?)?(.*) \([^()]+\)$`)
 
-// findColumn finds the column of a platform's gradebook that has the challenge's title. Canvas's import will write into it, so the assignment takes
-// its heading and points. In Moodle, the teacher chooses where an import writes, and an export doesn't state the points.
+// findColumn finds the column with the challenge's title in a class list from Canvas or Moodle. Canvas will import into
+// that column, so the assignment adopts its header and points. In Moodle, the teacher chooses the column during the
+// import, and the export doesn't state the points.
 func (a *assignment) findColumn(k *classList) {
 	var found []int
 	for i, heading := range k.header {
@@ -30,7 +32,8 @@ func (a *assignment) findColumn(k *classList) {
 	switch {
 	case len(found) == 0:
 	case len(found) > 1 && k.isCanvas:
-		a.ambiguousColumns, a.heading = found, a.heading+" (new)" // Under the bare title, Canvas would write into the first of them.
+		// With the title alone, Canvas would import into the first of these columns.
+		a.ambiguousColumns, a.heading = found, a.heading+" (new)"
 	case k.isCanvas:
 		a.column, a.heading = found[0], k.header[found[0]]
 		if points, is := k.statedPoints(a.column); is {
@@ -43,8 +46,8 @@ func (a *assignment) findColumn(k *classList) {
 	}
 }
 
-// csv returns the gradebook with the identifying columns of the class list. Canvas takes each further column for an assignment, unless its
-// heading is that of a total. So for Canvas there are no notes.
+// csv returns the gradebook as CSV, starting with the class list's identifying columns. The notes are omitted for
+// Canvas, which treats any other column as an assignment unless its header marks it as a total.
 func (g *gradebook) csv(book *table.Gradebook) string {
 	k := g.roster
 	kept := k.keptColumns()
@@ -76,7 +79,7 @@ func (g *gradebook) csv(book *table.Gradebook) string {
 			cells = append(cells, cell)
 		}
 		for _, score := range s.Scores {
-			cells = append(cells, asID(score)) // A grade from a platform may be any text.
+			cells = append(cells, asID(score)) // A grade from an LMS may be any text.
 		}
 		cells = append(cells, s.Total)
 		if !k.isCanvas {
@@ -87,11 +90,12 @@ func (g *gradebook) csv(book *table.Gradebook) string {
 	return formatCSV(lines)
 }
 
-// defaultHeadings are for a class list without a header. Nothing says which of two columns has the last name.
+// defaultHeadings are for a class list without a header row, where we can't tell first names from last names.
 var defaultHeadings = [roleOther + 1]string{roleName: "name", roleFirstName: "name 1", roleLastName: "name 2", roleMail: "email", roleID: "id"}
 
-// isLeftOut reports whether the CSV has no row for a student. In Canvas and Moodle, an empty cell erases a grade, while a missing row
-// changes nothing. A row with a note to read stays if the class list shows that there is no grade to erase. Canvas takes no notes.
+// isLeftOut reports whether the CSV omits a student. In Canvas and Moodle, an empty cell erases a grade, while a
+// missing row changes nothing. For Moodle, a student with a note is kept if the class list shows that there is no grade
+// to erase. The CSV for Canvas has no notes.
 func (g *gradebook) isLeftOut(s table.Student) bool {
 	hasScore := slices.ContainsFunc(s.Scores, func(score string) bool { return score != "" })
 	knowsGrades := !slices.ContainsFunc(g.assignments, func(a assignment) bool { return a.column < 0 })
@@ -154,7 +158,7 @@ func (g *gradebook) warnings(book *table.Gradebook) (all []string) {
 	return all
 }
 
-// fillWarnings is like warnings, for the teacher's own file.
+// fillWarnings is like warnings, but for a filled-in class list.
 func (g *gradebook) fillWarnings(filled *table.Filled) []string {
 	all := []string{exportAgain}
 	if filled.IsConverted {

@@ -14,8 +14,8 @@ import (
 // notesPerKindMax limits the notes of one kind in the row of a student.
 const notesPerKindMax = 3
 
-// bestAttempt returns a student's best result for a challenge, or nil, and what the teacher should know. Among equals, it takes the one that raises
-// the fewest doubts. A doubt about who handed a result in is always returned.
+// bestAttempt returns a student's best result for a challenge, or nil, and notes for the teacher. Ties go to the result
+// with the fewest notes. Doubts about who handed in a result are included even if it isn't the best.
 func (g *gradebook) bestAttempt(i int, c *knownChallenge) (best *checked, doubts []string) {
 	var all match
 	for _, r := range g.handedIn[i] {
@@ -42,8 +42,8 @@ func (g *gradebook) bestAttempt(i int, c *knownChallenge) (best *checked, doubts
 	return best, append(all.doubts, doubts...)
 }
 
-// mayHaveFailedLast reports whether a student has solved a challenge, but may have failed at it afterwards. Only the results of one file are known
-// to be in order.
+// mayHaveFailedLast reports whether a student has solved a challenge, but their last attempt may have failed. The order
+// of attempts is known only within a file.
 func (g *gradebook) mayHaveFailedLast(i int, c *knownChallenge) bool {
 	hasSolved, endsSolved := false, map[string]bool{}
 	for _, r := range g.handedIn[i] {
@@ -54,7 +54,7 @@ func (g *gradebook) mayHaveFailedLast(i int, c *knownChallenge) bool {
 	return hasSolved && slices.Contains(slices.Collect(maps.Values(endsSolved)), false)
 }
 
-// doubtsAbout returns what the teacher should know about a result, apart from its match.
+// doubtsAbout returns the notes on a result that aren't about who handed it in.
 func (g *gradebook) doubtsAbout(r *checked) (doubts []string) {
 	if len(r.group) > 1 {
 		doubts = append(doubts, describeGroupSize(len(r.group)))
@@ -84,7 +84,8 @@ func (g *gradebook) describeSharedSeed(r *checked) []string {
 	return []string{say.Fill("The quiz has the same seed as that of {students}.", say.List(others))}
 }
 
-// hasNamesake reports whether a student got results for one challenge from two senders, and only their name matched.
+// hasNamesake reports whether student i's submissions for best's challenge came with different IDs or email addresses,
+// which suggests two people with the same name.
 func (g *gradebook) hasNamesake(best *checked, i int) bool {
 	differ := func(a, b string) bool { return a != "" && b != "" && !strings.EqualFold(a, b) }
 	return slices.ContainsFunc(g.handedIn[i], func(r *checked) bool {
@@ -94,8 +95,8 @@ func (g *gradebook) hasNamesake(best *checked, i int) bool {
 	})
 }
 
-// describeOthers says what else a student has handed in, which may be meant for a challenge that they have not solved. Next to a result, a file
-// that holds none is not worth a note: platforms add such files.
+// describeOthers describes a student's other submissions, which may have been meant for a challenge that they haven't
+// solved. If the student has a result, files without one are skipped, because LMSs add such files.
 func (g *gradebook) describeOthers(i int) (notes []string) {
 	hasResult := slices.ContainsFunc(g.handedIn[i], (*checked).isResult)
 	for _, r := range g.handedIn[i] {
@@ -112,7 +113,7 @@ func (g *gradebook) describeOthers(i int) (notes []string) {
 	return notes
 }
 
-// describeMentions says what doesn't count for a student, although a clue fits them.
+// describeMentions describes the submissions that point to a student but aren't credited to them.
 func (g *gradebook) describeMentions(i int) (notes []string) {
 	for _, r := range g.mentionedIn[i] {
 		if len(r.match.students) == 0 {
@@ -128,7 +129,7 @@ func (g *gradebook) describeMentions(i int) (notes []string) {
 	return notes
 }
 
-// describeUnattributed returns the note for a student without a result, if some could be anybody's.
+// describeUnattributed returns the note that tells the teacher that an unattributed submission may be this student's.
 func (g *gradebook) describeUnattributed() string {
 	if len(g.unattributed) == 1 {
 		return say.Fill("No result was found, but it is unclear who handed in {source}.", g.unattributed[0].row.Source)
@@ -136,8 +137,8 @@ func (g *gradebook) describeUnattributed() string {
 	return say.Fill("No result was found, but it is unclear who handed in {count} of the uploads.", len(g.unattributed))
 }
 
-// indexPhrases records the phrases of a result's path, row and signature that could be the name of a group. A number or a letter
-// counts only after a word such as "team".
+// indexPhrases records the phrases in a result's path, row and typed name that could be group names. A short number or
+// a single letter is recorded only as part of a longer phrase, such as "team 3".
 func (g *gradebook) indexPhrases(r *checked) {
 	const nameWordsMax = 6
 	for _, text := range []string{r.path, r.unlabelledCells, r.typedName()} {
@@ -154,7 +155,7 @@ func (g *gradebook) indexPhrases(r *checked) {
 	}
 }
 
-// hanCharacter is a word by itself, because Chinese has no spaces.
+// hanCharacter matches one Chinese character. Each is treated as a word, because Chinese has no spaces.
 var hanCharacter = regexp.MustCompile(`\p{Han}`)
 
 // groupKey returns the same key for "Team Red", "teamred" and "Red", or for "Group 01" and "1".
@@ -163,8 +164,8 @@ func groupKey(name string) string {
 	return cmp.Or(strings.TrimLeft(groupPrefix.ReplaceAllString(whole, "$4"), "0"), whole)
 }
 
-// describeGroupsResult returns the note for a student without a result, if one names their group. Whether groups hand in together is
-// a guess, so the teacher must decide. It returns "" if no result does.
+// describeGroupsResult returns a note if some result mentions the student's group, and otherwise "". We can only guess
+// whether groups hand in together, so the teacher must decide.
 func (g *gradebook) describeGroupsResult(student int) string {
 	for _, name := range g.roster.groupsOf[student] {
 		if r := g.byPhrase[groupKey(name)]; r != nil {

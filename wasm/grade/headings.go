@@ -16,14 +16,14 @@ const (
 	roleLastName
 	roleMail
 	roleID
-	roleOther // a usual heading that says nothing about the student
+	roleOther // a known header that doesn't identify the student
 )
 
 func (r role) isName() bool { return r >= roleName && r <= roleLastName }
 
 func (r role) identifies() bool { return r != roleNone && r != roleOther }
 
-// headings are those of forms and learning platforms, without spaces and fillers.
+// headings lists the column headers that forms and LMSs use for each role, with spaces and fillers removed.
 var headings = [...]string{
 	roleName: `name displayname student participant who respondent nom nombre nome naam namn navn nimi név adsoyad adısoyadı họtên họvàtên
 		teilnehmer teilnehmerin étudiant estudiante alumno alumna aluno studente имя фио піб студент
@@ -45,7 +45,8 @@ var headings = [...]string{
 		ergebnis zeitstempel lien horodateur enlace odkaz ссылка 链接 结果链接 序号 連結 リンク タイムスタンプ 링크`,
 }
 
-// fillers don't change what a heading asks for. Those of Chinese and Japanese are not separated by spaces.
+// fillers are words that don't change a column header's meaning. The Chinese and Japanese ones are removed as
+// substrings, because those languages have no spaces.
 const (
 	fillers = `your my what whats is please enter type write the of and full complete preferred university school campus institutional recipient required
 		wie ist lautet dein deine ihr ihre und vollständiger quel est votre ton et de du lutilisateur complet cuál es tu su y del completo seu il tuo wat je uw en volledige twoje i a vaše celé
@@ -53,7 +54,7 @@ const (
 	eastAsianFillers = `请输入 请填写 請輸入 請填寫 您的 你的 是 必填 あなたの を入力してください を記入してください お`
 )
 
-// otherPeople are the words with which a heading asks about somebody else.
+// otherPeople are words that show that a column is about somebody other than the student.
 const otherPeople = `partner partners partnerin teammate tutor tutors tutorin ta teacher instructor lecturer supervisor advisor marker grader parent
 	group team gruppe binôme tuteur enseignant compañero profesor prowadzący
 	buddy mentor classmate classmates collaborator collaborators discuss discussed helped worked reviewer reviewers peer peers friend friends`
@@ -63,24 +64,25 @@ const groupWords = `team|group|gruppe|groupe|grupo|gruppo|groep|grupp|grupa|grup
 	`группа|група|команда|组|組|队|隊|グループ|チーム|그룹|팀|조`
 
 var (
-	// groupHeading matches "Project team" and "Group no.", but not "Team remarks". Both patterns are for the result of words.
+	// groupHeading matches "Project team" and "Group no.", but not "Team remarks". These patterns apply to text that
+	// the words function has normalized.
 	groupHeading = regexp.MustCompile(`(` + groupWords + `)s? ?(name|number|nummer|no|nr|id|名|名称|号|别|別)?$`)
-	// groupPrefix matches the beginning of "teamred" and "groupno3": it is for words that are run together.
+	// groupPrefix matches the start of "teamred" and "groupno3", in which spaces have been removed.
 	groupPrefix  = regexp.MustCompilePOSIX(`^(` + groupWords + `)((number|nummer|no|nr)([0-9]))?`)
 	groupName    = regexp.MustCompile(`^(` + groupWords + `)[ \d]`)
 	sectionTitle = regexp.MustCompile(`^(section|` + groupWords + `) (\pL|\d+)$`)
 )
 
-// rowLabel is what the first cell says about a row of a class list that is not a student.
+// rowLabel classifies a row of a class list that isn't a student, by its first cell.
 type rowLabel int
 
 const (
 	labelNone   rowLabel = iota
-	labelPoints          // the row has the most points that one can get
+	labelPoints          // the row states each column's maximum points
 	labelOther
 )
 
-// rowLabels are without spaces. None of them is a usual name.
+// rowLabels lists the known labels, with spaces removed. None of them is a common name.
 var rowLabels = [...]string{
 	labelPoints: `points pointspossible possiblepoints maxpoints maximumpoints maximum maximumgrade maxscore outof maxpunkte maximalpunktzahl barème
 		puntosposibles 满分 滿分 配点 満点 만점`,
@@ -88,10 +90,10 @@ var rowLabels = [...]string{
 		durchschnitt mittelwert summe gesamt moyenne promedio 平均 平均分 合计 合計 总计 평균`,
 }
 
-// maximumWords say that a column has the most points that one can get. So do the words that begin with "maxim".
+// maximumWords, and words that begin with "maxim", mark a column that holds the maximum points.
 var maximumWords = words("possible bestwertung massima maksymalna maksimum максимальная 满分 最高分 最高成绩 最大評点")
 
-// pointsWords may stand next to maximumWords.
+// pointsWords may appear next to maximumWords.
 var pointsWords = words("points point pts score grade mark marks punkte punktzahl puntos")
 
 func labelOf(cell string) rowLabel { return labelByText[strings.Join(words(cell), "")] }
@@ -99,7 +101,7 @@ func labelOf(cell string) rowLabel { return labelByText[strings.Join(words(cell)
 var (
 	labelByText   = map[string]rowLabel{}
 	roleByHeading = map[string]role{}
-	headingWords  = map[string]bool{} // with their accents
+	headingWords  = map[string]bool{} // the known column headers, with their accents intact
 	fillerWords   = words(fillers)
 	othersWords   = words(otherPeople)
 
@@ -121,7 +123,8 @@ func init() {
 	}
 }
 
-// isHeadingWord reports whether a word in lower case is a heading. A single character could be one by chance.
+// isHeadingWord reports whether a lower-case word is a known column header. Single characters are rejected, since they
+// could match by chance.
 func isHeadingWord(word string) bool {
 	word = withoutFillers(word)
 	return headingWords[word] && len([]rune(word)) > 1
@@ -138,7 +141,8 @@ func isAboutOthers(heading string) bool {
 	return slices.ContainsFunc(words(heading), func(word string) bool { return slices.Contains(othersWords, word) })
 }
 
-// roleOf returns what a heading asks for. Each of its words must be known, so that "Name of your partner" has no role.
+// roleOf returns the role that a column header implies. All of its words must be known, so that "Name of your partner"
+// has no role.
 func roleOf(heading string) role {
 	const bytesMax = 150
 	if len(heading) > bytesMax {
@@ -170,7 +174,7 @@ func roleOfWords(all []string) role {
 	return roleOfSeveral(parts)
 }
 
-// roleOfSeveral returns the role of a heading that has several known words, such as "First and last name" or "姓名 Name".
+// roleOfSeveral returns the role of a column header with several known words, as in "First and last name" or "姓名 Name".
 func roleOfSeveral(parts []string) role {
 	var roles []role
 	for _, part := range parts {

@@ -14,8 +14,9 @@ type solution struct {
 
 func (r *checked) solution() solution { return solution{r.challenge, r.outcome.Solution} }
 
-// markIdentical names the groups of solutions that have the same moves, and of quizzes that have the same seed. A group's name counts its rows,
-// and their names if some repeat: that is a student who has handed in twice, or a copy in which the name was left.
+// markIdentical labels each set of solutions with the same moves, and of quizzes with the same seed. The label gives
+// the number of results and, if it is smaller, the number of distinct names. A repeated name means that a student
+// handed in twice, or that somebody copied a result without changing the name.
 func markIdentical(submissions []checked) {
 	groups := map[solution][]*checked{}
 	var order []solution

@@ -10,28 +10,28 @@ import (
 	"glassraft/wasm/app/link"
 )
 
-// The words with which the fragments of links begin.
+// The URL fragment of a link begins with one of these prefixes. Links to challenges use lessonPrefix.
 const (
 	resultPrefix = link.ResultWord
 	lessonPrefix = link.LessonWord
 )
 
 const (
-	// fragmentBytesMax is how much of a text can belong to one link: the longest, with room for what mail adds.
+	// fragmentBytesMax is the length of the longest link, plus room for characters that email programs insert.
 	fragmentBytesMax = 50_000
 	// unpackedBytesMax is the most that package link unpacks before it gives up.
 	unpackedBytesMax = 64 << 10
 )
 
-// foundScript is the script in a link, or the reason why there is none.
+// foundScript is a script from a link or a text, or the error from unpacking the link.
 type foundScript struct {
 	text      string
 	err       error
-	linkStart string // the link up to the first character that links don't have
+	linkStart string // the fragment, up to "..." or the first character that links can't contain
 	cost      int    // how many bytes may have been unpacked
 }
 
-// name returns the name in a result, or "".
+// name returns the typed name, or "" if the script isn't a result.
 func (l foundScript) name() string {
 	parsed, err := parseScript(l.text)
 	if err != nil || parsed.result == nil {
@@ -42,7 +42,8 @@ func (l foundScript) name() string {
 
 var proofpointLink = regexp.MustCompile(`proofpoint\.com/v2/url\?u=[\w.-]+`)
 
-// withoutProofpoint turns the links that Proofpoint's second version has rewritten into percent-encoded ones. The other mail filters use those anyway.
+// withoutProofpoint converts links rewritten by the Proofpoint v2 email filter to ordinary percent-encoding, which
+// other filters already use.
 func withoutProofpoint(text string) string {
 	if !strings.Contains(text, "proofpoint.com/v2/") {
 		return text
@@ -53,8 +54,8 @@ func withoutProofpoint(text string) string {
 // libreOfficeFragmentLength is where LibreOffice cuts the fragment of a hyperlink when it saves an .xlsx file.
 const libreOfficeFragmentLength = 255
 
-// findLinks unpacks the links in a text whose fragments begin with a word. A link ends where its own length says, so text
-// may follow directly. It stops after twice linksMax links: HTML has each link twice.
+// findLinks unpacks the links in a text whose fragments begin with prefix. A link encodes its own length, so other text
+// may follow it directly. The search stops after twice linksMax links, because HTML has each link twice.
 func findLinks(text, prefix string) (list []foundScript) {
 	text = withoutProofpoint(link.JoinLines(text))
 	for start := link.Index(text, prefix, 0); start >= 0 && len(list) <= 2*linksMax; {
@@ -87,7 +88,8 @@ func unpack(fragment, prefix string) (l foundScript) {
 
 func hasLink(text, prefix string) bool { return link.Index(link.JoinLines(text), prefix, 0) >= 0 }
 
-// withoutRepeats removes second copies of a result, and the shortened form in which programs show a link next to its address.
+// withoutRepeats removes duplicate scripts, and truncated links whose full form is also present. Programs often display
+// a truncated URL as the text of a hyperlink.
 func withoutRepeats(links []foundScript) (list []foundScript) {
 	for _, l := range links {
 		isSame := func(other foundScript) bool { return other.text == l.text }

@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/grade/internal/mail"
 )
 
-// addMail adds the results in saved mail, and reports whether the file is that.
+// addMail adds the results in a saved email or mailbox, and reports whether content is in such a format.
 func (c *collector) addMail(content []byte, depth int) (isMail bool, err error) {
 	if depth > archiveDepthMax {
 		return false, nil
@@ -28,7 +28,8 @@ func (c *collector) addMail(content []byte, depth int) (isMail bool, err error) 
 	return len(messages) > 0, err
 }
 
-// addMessage adds the results in one message. Attachments without one get an entry only if the message has none.
+// addMessage adds the results in one message. Attachments without a result are listed only if the whole message has no
+// result.
 func (c *collector) addMessage(sub submission, m *mail.Message, depth int) {
 	var texts []string
 	var attached []submission
@@ -43,7 +44,7 @@ func (c *collector) addMessage(sub submission, m *mail.Message, depth int) {
 		}
 	}
 	hasResult := slices.ContainsFunc(attached, submission.isResult) || slices.ContainsFunc(texts, isResultCell)
-	// A reply quotes the link to the challenge, which matters only if there is nothing else.
+	// A reply may quote the link to the challenge, so if there are attachments, use the body only if it has a result.
 	hasSubmission := false
 	if len(attached) == 0 || slices.ContainsFunc(texts, isResultCell) {
 		hasSubmission = c.addTexts(sub, texts...)

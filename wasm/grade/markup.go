@@ -14,7 +14,7 @@ import (
 
 // tag is a tag or a comment of HTML or XML, and the text up to the next one. Broken markup gives odd tags, but no error.
 type tag struct {
-	name       string // in lower case and without a namespace; an end tag's begins with a slash, and a comment has none
+	name       string // lower case, without namespace; starts with "/" for an end tag; "" for a comment
 	attributes []html.Attribute
 	text       string
 	offset     int
@@ -22,7 +22,7 @@ type tag struct {
 	hasNamespace bool
 }
 
-// markupStart matches a tag, a comment or a declaration, but not a link or a mail address in angle brackets.
+// markupStart matches a tag, a comment or a declaration, but not a URL or an email address in angle brackets.
 var markupStart = regexp.MustCompile(`^\s*<([!?]|[a-zA-Z][\w:-]*(\s+[\w:-]+)*\s*(/?>|=))`)
 
 func isMarkup(text string) bool { return markupStart.MatchString(text) }
@@ -44,7 +44,7 @@ func tags(markup string) iter.Seq[tag] {
 			default:
 				t = newTag(token, offset)
 				isCode = token.Type == html.StartTagToken && (token.Data == "style" || token.Data == "script")
-				if !isCode { // Tags count within <noscript>, and after XML's <title/>.
+				if !isCode { // Keep parsing tags inside <noscript> and after XML's <title/>.
 					z.NextIsNotRawText()
 				}
 			}
@@ -84,7 +84,7 @@ func (t tag) number(name string, otherwise int) int {
 	return otherwise
 }
 
-// content returns the text after a tag, and before it those of the tag's attributes that have a link.
+// content returns the text that follows a tag, preceded by any attribute values that contain a link.
 func (t tag) content() string {
 	text := t.text
 	for _, a := range t.attributes {
@@ -98,7 +98,7 @@ func (t tag) content() string {
 		return "\n" + text
 	case t.name == "tab":
 		return "\t" + text
-	case t.name == "s" && t.hasNamespace: // HTML's <s> strikes text out.
+	case t.name == "s" && t.hasNamespace: // <text:s> is a run of spaces in OpenDocument; HTML's <s> is not.
 		return strings.Repeat(" ", min(t.number("c", 1), spacesMax)) + text
 	}
 	return text
@@ -183,7 +183,7 @@ func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 			outside.WriteString(t.content())
 		}
 	}
-	if row > 0 && cellStart.offset < len(markup) { // The row that was added at the end has been swallowed.
+	if row > 0 && cellStart.offset < len(markup) { // Unclosed markup swallowed the row tag that we appended.
 		return nil, say.Error("a tag, a quotation mark or a comment in it is never closed")
 	}
 	if b.cells > cellsMax {

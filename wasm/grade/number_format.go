@@ -14,7 +14,7 @@ import (
 // numberFormat says what kind of number a cell of a workbook holds. The zero value is for a plain number.
 type numberFormat struct {
 	isPercentage, isDate, isDuration bool
-	idParts                          []string // the digits and texts of a code such as "S"00-0000
+	idParts                          []string // the placeholders and literals of an ID format such as "S"00-0000
 }
 
 const (
@@ -24,14 +24,17 @@ const (
 
 var (
 	builtInDate = regexp.MustCompile(`^(1[4-9]|2[0-27-9]|3[0-6]|4[57]|5[0-8]|7[1-8]|8[01])$`)
-	// decoration matches what says nothing about the kind: texts, padding, colours, locales and all sections but the first.
+	// decoration matches the parts of a format code that don't affect the kind of number: literals, padding, colours,
+	// locales and everything after the first semicolon.
 	decoration = regexp.MustCompile(`"[^"]*"|[\\_*].|\[([^hms]|ma).*?\]|general|standard|;.*`)
-	// idCode matches a code that pads with zeros and has no unit, or that joins a prefix to a whole number.
+	// idCode matches a format code for IDs: one that pads with zeros and has no unit, or that adds a prefix to an
+	// integer.
 	idCode = regexp.MustCompile(`^(?:\[.*?\]|_.)*(?:(` + paddedID + `)(?:[.;_]|$)|(` + prefixedID + `)(?:[;_]|$))`)
 	idPart = regexp.MustCompile(`"[^"]*"|\\?.`)
 )
 
-// parseNumberFormat returns the format with an id and a code such as 0.0%. A built-in format has no code.
+// parseNumberFormat parses an .xlsx number format, given its numFmtId and its code, such as 0.0%. Built-in formats have
+// no code.
 func parseNumberFormat(id, code string) (f numberFormat) {
 	builtIn := map[string]string{"9": "%", "10": "%", "67": "%", "68": "%", "46": "[h]", "79": "[h]"}
 	code = cmp.Or(code[:min(len(code), 255)], builtIn[id])
@@ -66,7 +69,7 @@ func (f numberFormat) text(value string, epoch time.Time) string {
 	return formatNumber(n)
 }
 
-// padID puts digits into the places of idParts, from the right. The first place takes all that are left.
+// padID fills the placeholders in idParts with digits, from the right. The leftmost takes all remaining digits.
 func (f numberFormat) padID(digits string) (id string) {
 	first := slices.IndexFunc(f.idParts, func(part string) bool { return part == "0" || part == "#" })
 	for i, part := range slices.Backward(f.idParts) {

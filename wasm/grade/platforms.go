@@ -14,11 +14,11 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// A learning platform says who uploaded a file: in its path, or in a file next to it. Students choose the rest of the path and can upload
-// such files themselves, so the outermost part of a path counts.
+// An LMS identifies the uploader in a file's path, or in a metadata file next to it. Students choose the rest of the
+// path and could upload fake metadata, so only the outermost match in a path is trusted.
 
 var (
-	// Sam Roe_17_assignsubmission_file/, or the same in front of the file's name
+	// Sam Roe_17_assignsubmission_file/, as a folder or as a prefix of the file name
 	moodlePath = regexp.MustCompile(`^(.*?)_?(\d*)_assignsubmission_`)
 	// roesam_LATE_34093_20849023_hw.txt, roesam_34093_text.html, or roesam34093_question_12_345_hw.txt from a quiz
 	canvasPath     = regexp.MustCompile(`^([\p{Ll}\p{Lm}\p{Lo}\pM\d_-]*?)(?:_LATE|_late)?_(\d+)_(?:\d{3,}_.*|(?:text|link)\.html)$`)
@@ -29,30 +29,31 @@ var (
 	brightspacePath = regexp.MustCompile(`^(\d+)-\d{3,} - (.+?) ?- .*20\d\d`)
 	// Sakai's Roe, Sam(sroe)/Submission attachment(s)/, and ILIAS's Submissions/Roe_Sam_sroe_51011/
 	uploaderFolder = regexp.MustCompile(`([^/]+\))/Submission attachment\(s\)/|/(?:Abgaben|Submissions)/([^/_]+_[^/_]+_[^/]+)_\d+/`)
-	// A teacher's own results_2026_1005_all.zip or cs_425_2026_all.zip is no upload.
+	// These keep a teacher's results_2026_1005_all.zip or cs_425_2026_all.zip from being mistaken for a Canvas upload.
 	year       = regexp.MustCompile(`^20[2-9]\d$`)
 	yearOrDate = regexp.MustCompile(`^20[2-9]\d([01]\d[0-3]\d)?$`)
 
-	// Name: Sam Roe (sroe)
+	// The first line of a Blackboard receipt, such as "Name: Sam Roe (sroe)"
 	receiptLine = regexp.MustCompile(`^[^:：\n]+[:：]\s*(.+?)\s*\(([^()\n]+)\)`)
 )
 
-// uploaderSpan says where a platform names the uploader in a path.
+// uploaderSpan is the byte range of a path in which an LMS names the uploader.
 type uploaderSpan struct {
 	start, end int
-	isRecorded bool // a receipt or metadata has the students
+	isRecorded bool // the uploaders come from a receipt or a metadata file
 }
 
-// uploadersAt returns the students who uploaded a file or a folder, and the name of their platform. The path has no other uploader in it.
+// uploadersAt returns the uploaders that the last element of a path identifies, and the name of their LMS. It assumes
+// that no enclosing folder identifies an uploader.
 func (r *reader) uploadersAt(name string) (students []student, lms string, where uploaderSpan) {
 	folder, base := path.Split(name)
 	if students, is := r.metadata[name]; is {
 		return students, "Gradescope", uploaderSpan{len(folder), len(name), true}
 	}
-	if !strings.Contains(base, "_") && !strings.Contains(base, " - ") { // No pattern fits, and trying them is slow.
+	if !strings.Contains(base, "_") && !strings.Contains(base, " - ") { // No pattern can match, and trying them is slow.
 		return nil, "", where
 	}
-	// Each pattern ends where the student's part begins, so the one that ends first is the platform's.
+	// The student's own file name follows the LMS's prefix and could imitate one, so the match that ends first wins.
 	try := func(pattern *regexp.Regexp, of string, read func(match []string) student) {
 		match := pattern.FindStringSubmatch(base)
 		if match == nil {
@@ -85,7 +86,7 @@ func studentOfCanvas(match []string) student {
 	return student{name: match[1], ids: []string{match[2]}, isFromCanvas: true}
 }
 
-// attribute gives each entry the student who uploaded it. An upload of a group gets an entry for each member.
+// attribute sets the uploader of each submission. A group's upload is copied, once for each member.
 func (r *reader) attribute(submissions []submission) (attributed []submission) {
 	teachers := r.teachersPath(submissions)
 	for _, sub := range submissions {
@@ -103,9 +104,10 @@ func (r *reader) attribute(submissions []submission) (attributed []submission) {
 	return attributed
 }
 
-// uploadersBelow is like uploadersAt for the outermost part of an entry's path that has any. It skips the parts of a path that ends in a slash.
+// uploadersBelow calls uploadersAt for each element of a submission's path, outermost first, until it finds uploaders.
+// It skips the prefix skipped, which ends in a slash.
 func (r *reader) uploadersBelow(skipped string, sub submission) (students []student, lms string, where uploaderSpan) {
-	outer := cmp.Or(sub.mailPath, sub.path) + "/" // The sender of a mail chooses the names of its attachments.
+	outer := cmp.Or(sub.mailPath, sub.path) + "/" // Ignore attachment names, which the sender chooses.
 	if !strings.HasPrefix(outer, skipped) {
 		skipped = ""
 	}
@@ -117,8 +119,8 @@ func (r *reader) uploadersBelow(skipped string, sub submission) (students []stud
 	return students, lms, where
 }
 
-// teachersPath returns the parts of the path that all results share, with a slash at the end. If the results have only one author, they may all
-// be in one upload, and it returns "".
+// teachersPath returns the leading path elements that all results share, ending in a slash. The teacher presumably
+// named them. If all results have one author, the shared path could be that student's upload, so it returns "".
 func (r *reader) teachersPath(submissions []submission) string {
 	results := slices.DeleteFunc(slices.Clone(submissions), func(sub submission) bool { return !sub.isResult() })
 	if len(results) == 0 {
@@ -144,7 +146,8 @@ func (r *reader) teachersPath(submissions []submission) string {
 	return ""
 }
 
-// withoutLMSFiles removes the files that a platform has added and that hold no result. A receipt stays if it is all that a student has handed in.
+// withoutLMSFiles removes the files that an LMS has added and that contain no result. It keeps a receipt if the student
+// has handed in nothing else.
 func withoutLMSFiles(submissions []submission) (rest []submission) {
 	hasUpload, hasBrightspace := map[string]bool{}, false
 	for _, sub := range submissions {
@@ -163,7 +166,8 @@ func withoutLMSFiles(submissions []submission) (rest []submission) {
 	return rest
 }
 
-// readReceipt reports whether a text is Blackboard's receipt for an attempt, and records its student.
+// readReceipt reports whether a text is a receipt, the file in which Blackboard describes an upload. If so, it records
+// the uploader.
 func (r *reader) readReceipt(name, text string) bool {
 	folder, base := path.Split(name)
 	attempt := blackboardPath.FindString(base)
@@ -182,8 +186,8 @@ func (r *reader) readReceipt(name, text string) bool {
 
 const gradescopeMetadata = "submission_metadata.yml"
 
-// readGradescope records the students of each submission next to Gradescope's metadata. It walks the nodes itself, because decoding them into
-// maps takes quadratic time.
+// readGradescope records the uploaders that Gradescope's metadata file lists for each submission. It walks the YAML
+// nodes itself, because decoding them into maps takes quadratic time.
 func (r *reader) readGradescope(name, text string) error {
 	var document yaml.Node
 	if yaml.Unmarshal([]byte(text), &document) != nil || len(document.Content) == 0 {
@@ -191,7 +195,7 @@ func (r *reader) readGradescope(name, text string) error {
 	}
 	const groupMax = 50
 	folder, _ := path.Split(name)
-	submissions := document.Content[0].Content // keys and values in turns
+	submissions := document.Content[0].Content // alternating keys and values
 	for i := 0; i+1 < len(submissions); i += 2 {
 		var students []student
 		submitters := fieldOf(submissions[i+1], ":submitters").Content

@@ -13,15 +13,15 @@ import (
 
 // Outcome is what some moves achieve. Results with the same moves for one challenge share it.
 type Outcome struct {
-	Solution    string // the moves in their usual spelling
-	HasSeed     bool   // it is a quiz, and Solution has only the seed that drew its questions
+	Solution    string // the moves in canonical form
+	HasSeed     bool   // the challenge is a quiz, and Solution holds only its random seed
 	Solved      bool
 	Moves       int
 	Note        say.Text
 	Explanation say.Text // why students who work alone may well find the same solution
 }
 
-// Played holds outcomes by the script of their challenge, and then by the moves as written.
+// Played caches outcomes, keyed by the challenge's script and then by the moves as the student wrote them.
 type Played map[string]map[string]*Outcome
 
 // of returns the outcomes of a challenge, to which the caller may add.
@@ -32,7 +32,8 @@ func (p Played) of(script string) map[string]*Outcome {
 	return p[script]
 }
 
-// playAll finds the outcome of each result that counts. It plays the same moves only once.
+// playAll replays each result whose challenge is known and unaltered, and stores the outcome in s.played. Identical
+// moves are replayed only once.
 func (s *challengeSet) playAll(submissions []submission, each func(count int, play func(index int))) {
 	var plays []func()
 	for _, sub := range submissions {
@@ -64,11 +65,13 @@ func (k *knownChallenge) play(moves []string) *Outcome {
 	if a != nil {
 		o.Moves, o.Solution = a.Count, keyOf(a.Texts())
 	}
-	if a != nil && a.Count > 0 && k.challenge.Quiz != nil { // The page draws a new seed for each attempt, so two are the same only in a copy.
+	if a != nil && a.Count > 0 && k.challenge.Quiz != nil {
+		// The web app picks a new seed for each attempt, so equal seeds indicate copying.
 		o.HasSeed, o.Solution, o.Explanation = true, a.Texts()[0], "the same seed"
 	}
 	switch {
-	case errors.Is(err, challenge.ErrNotAllowed) && a.Verdict() == challenge.Open: // The error lists all possible moves.
+	case errors.Is(err, challenge.ErrNotAllowed) && a.Verdict() == challenge.Open:
+		// The error lists every allowed move, so write a shorter note.
 		move := strconv.Quote(english.Clip(moves[a.Count], 60))
 		o.Note = say.Fill("Stopped at move {number}: {move} is {problem}.", a.Count+1, move, challenge.ErrNotAllowed.Error())
 		return o
@@ -78,7 +81,7 @@ func (k *knownChallenge) play(moves []string) *Outcome {
 		return o
 	}
 	if quiz := k.challenge.Quiz; quiz != nil {
-		o.Solved, o.Moves = a.Verdict() == challenge.Solved, max(a.Count-1, 0) // The first move only draws the messages.
+		o.Solved, o.Moves = a.Verdict() == challenge.Solved, max(a.Count-1, 0) // The first move only sets the seed.
 		o.Note = say.Fill("Got {right} of {rounds} right, and needed {needed}.", a.Right, quiz.Rounds, quiz.Right)
 		if a.Verdict() == challenge.Open {
 			o.Note = say.Sentences(say.Text("Unfinished."), o.Note)
@@ -111,7 +114,8 @@ func (k *knownChallenge) play(moves []string) *Outcome {
 	return o
 }
 
-// nameGoal fills a template with the first goal that is broken or, without keep, not yet reached. Otherwise it returns plain.
+// nameGoal fills template with the first broken goal (if keep is set) or the first unreached goal (if not). If there is
+// no such goal, it returns plain.
 func nameGoal(goals challenge.Goals, keep bool, template, plain say.Text) string {
 	for _, g := range goals {
 		if g.Keep == keep && g.Decided == keep {

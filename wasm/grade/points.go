@@ -15,7 +15,7 @@ const (
 var (
 	// number matches 7, -2.5, 1,000.00 and 1.000,00.
 	number = regexp.MustCompile(`^-?([.,]\d+|\d+([.,]\d+)?|[1-9]\d{0,2}((,\d{3})+(\.\d+)?|(\.\d{3})+(,\d+)?))$`)
-	// thousand matches a number whose only sign may be a decimal sign or not.
+	// thousand matches an ambiguous number such as 1,000, whose separator may or may not be the decimal sign.
 	thousand = regexp.MustCompile(`^-?[1-9]\d{0,2}[.,]\d{3}$`)
 	fraction = regexp.MustCompile(`^\d+([.,])\d\d?$`)
 
@@ -26,7 +26,7 @@ var (
 		`|[(\[（]` + amount + ` ?` + pointsUnit + `[)\]）]`)
 )
 
-// parseNumber returns the value of a cell in a file with a decimal sign, and reports whether it is a number.
+// parseNumber parses a cell, and reports whether it is a number. decimalSign resolves ambiguous cases such as 1,000.
 func parseNumber(text, decimalSign string) (float64, bool) {
 	if !number.MatchString(text) {
 		return 0, false
@@ -46,7 +46,7 @@ func parseNumber(text, decimalSign string) (float64, bool) {
 	return value, true
 }
 
-// points returns the value of a cell of the class list, or 0 if it is no number.
+// points returns the value of a cell of the class list, or 0 if it is not a number.
 func (k *classList) points(cell string) float64 {
 	value, _ := parseNumber(cell, k.decimalSign)
 	return value
@@ -54,7 +54,7 @@ func (k *classList) points(cell string) float64 {
 
 func formatPoints(points float64) string { return strconv.FormatFloat(points, 'f', -1, 32) }
 
-// findDecimalSign returns the sign that most numbers of a sheet have, or "".
+// findDecimalSign returns the decimal sign that most of a sheet's numbers use, or "".
 func findDecimalSign(rows sheet) string {
 	counts := map[string]int{}
 	for _, row := range rows[:min(len(rows), 1000)] {
@@ -73,8 +73,8 @@ func findDecimalSign(rows sheet) string {
 	return ""
 }
 
-// statedPoints returns what a column is worth according to the class list: in a row such as "Points Possible", in its heading, or in a next
-// column such as "Maximum Grade".
+// statedPoints returns a column's maximum points according to the class list. They can be in a row such as "Points
+// Possible", in the column's header, or in an adjacent column such as "Maximum Grade".
 func (k *classList) statedPoints(column int) (points float64, isStated bool) {
 	if points, is := parseNumber(k.pointsRow.cell(column), k.decimalSign); is {
 		return points, true
@@ -92,7 +92,7 @@ func (k *classList) statedPoints(column int) (points float64, isStated bool) {
 	return parseNumber(maximum, k.decimalSign)
 }
 
-// isMaximumOf reports whether a heading says that its column has the most points that one can get in another, and names nothing else.
+// isMaximumOf reports whether heading, such as "HW1 max points", labels the maximum for the column headed other.
 func isMaximumOf(heading, other string) bool {
 	saysSo := func(word string) bool {
 		return word == "max" || strings.HasPrefix(word, "maxim") || slices.Contains(maximumWords, word)

@@ -9,28 +9,29 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// reader reads all files of one grading. It collects what the teacher should know about how it read them.
+// reader reads the files for one call of Grade, and collects notes for the teacher on how it interpreted them.
 type reader struct {
 	table.Settings
-	metadata map[string][]student // who uploaded a path, according to a file next to it
+	metadata map[string][]student // uploaders by path, from receipts and metadata files
 
-	unreadLists []File // those that listedNames has yet to read
+	unreadLists []File // possible class lists that listedNames hasn't read yet
 	listed      []string
 
 	notes          []table.Note
-	columns        []string        // those among which the teacher can choose
-	matchedChoices map[string]bool // the settings that have named a column
+	columns        []string        // the columns that the teacher can choose from
+	matchedChoices map[string]bool // the values of NameColumn and IDColumn that matched a column
 }
 
-// notesMax limits the notes of each kind. Each of a thousand files could have its own.
+// notesMax limits the notes of each kind, since a thousand files could each produce one.
 const notesMax = 10
 
 func newReader(s table.Settings) *reader {
 	return &reader{Settings: s, metadata: map[string][]student{}, matchedChoices: map[string]bool{"": true}}
 }
 
-// listedNames returns the names in whatever may be the class list. Few archives need them, so it reads them on demand. It skips a file whose own
-// encoding is a guess, which would confirm itself.
+// listedNames returns the names in the possible class lists, which help to guess the encoding of an archive's file
+// names. Few archives need that, so the lists are read on demand. A list whose own encoding is uncertain is skipped,
+// because the same wrong guess would then seem right for the archive.
 func (r *reader) listedNames() []string {
 	for _, f := range r.unreadLists {
 		trial := newReader(r.Settings)
@@ -46,7 +47,7 @@ func (r *reader) listedNames() []string {
 	return r.listed
 }
 
-// collectAll returns the entries of all files, in the order of their names.
+// collectAll returns the submissions of all files, in the order of their names.
 func (r *reader) collectAll(files []File) (submissions []submission) {
 	byName := func(a, b File) int { return cmp.Compare(a.Name, b.Name) }
 	for _, f := range slices.SortedStableFunc(slices.Values(files), byName) {
@@ -56,7 +57,7 @@ func (r *reader) collectAll(files []File) (submissions []submission) {
 	return withoutLMSFiles(r.attribute(submissions))
 }
 
-// setKeys numbers the entries that have the same source.
+// setKeys gives each submission a unique key, by numbering those that have the same source.
 func setKeys(submissions []submission) {
 	counts := map[string]int{}
 	for i := range submissions {

@@ -7,16 +7,17 @@ import (
 	"unicode"
 )
 
-// roster finds the students of a class by their addresses, ids, names and groups. The values are indexes of students, in ascending order.
+// roster indexes a class list by email address, ID, name and group. Throughout the package, a student is represented by
+// an index into classList.students, and lists of students are sorted.
 type roster struct {
 	*classList
 	byMail    index
-	byID      index // also by the part of an address before the @, which is often the user name
+	byID      index // includes the part of an email address before the @, which is often the login
 	byNumber  index // by Moodle's number for a participant
 	byName    index // by nameKeys
 	byWord    index
-	groups    map[string]clue     // by the words of their names, run together
-	groupsOf  map[int][]string    // each student's groups as the class list spells them, also of those that are too large for a team
+	groups    map[string]clue     // keyed by normalized name without spaces
+	groupsOf  map[int][]string    // each student's group names as listed, including groups that are too large for teams
 	scanned   map[string][]clue   // caches scanAll
 	spellings map[string]spelling // caches withSpelling
 	closest   map[string]likeness // caches likenessOf
@@ -36,7 +37,7 @@ func (x index) add(student int, keys ...string) {
 	}
 }
 
-// find returns the students who have one of some keys.
+// find returns the students who have any of the keys.
 func (x index) find(keys ...string) (list []int) {
 	for _, key := range keys {
 		list = append(list, x[key]...)
@@ -117,7 +118,7 @@ func newRoster(k *classList) *roster {
 	return r
 }
 
-// idKeys returns a student's ids and user name in a form for comparing.
+// idKeys returns a student's IDs and user name in a form for comparing.
 func idKeys(s student) (keys []string) {
 	user, _, _ := strings.Cut(s.mail, "@")
 	for _, id := range append(slices.Clip(s.ids), user) {
@@ -126,20 +127,22 @@ func idKeys(s student) (keys []string) {
 	return keys
 }
 
-// idKey returns an id in a form for comparing. Spreadsheets drop leading zeros or add ".0", and Brightspace puts a # in front.
+// idKey returns an ID in a form for comparing. Spreadsheets drop leading zeros or add ".0", and Brightspace puts a # in
+// front.
 func idKey(id string) string {
 	return strings.ToLower(strings.TrimLeft(strings.TrimSuffix(id, ".0"), "#'0"))
 }
 
 const (
-	// teamSizeMax tells groups that hand in together from sections.
+	// teamSizeMax is the size of the largest team. Larger groups are assumed to be sections.
 	teamSizeMax = 12
-	// groupsMax is the number of groups from which no further column is searched for them.
+	// Once there are groupsMax groups, no more columns are searched for groups.
 	groupsMax = 20_000
 )
 
-// addGroups adds the values of a column as groups, if it divides the class. Grades and remarks do so, too, so the heading or the
-// value must say that it is a group. Only small groups become clues, because large ones don't hand in together.
+// addGroups treats a column's values as group names if they divide the class into groups. Grades and remarks do that
+// too, so the column header or the value must contain a word such as "team". The groups become clues only if none is
+// larger than teamSizeMax.
 func (r *roster) addGroups(column int) {
 	members, largest := index{}, 0
 	for i, row := range r.rows {

@@ -28,7 +28,8 @@ func (r *roster) withName(name string) (list []int, isExact bool) {
 	return list, false
 }
 
-// likeness says which students share the most words with a name, and how many. A word's beginning counts, as in Will and William.
+// likeness holds the students who share the most words with a name, and the number of words. Prefixes count, as in Will
+// and William.
 type likeness struct {
 	students []int
 	words    int
@@ -40,14 +41,15 @@ func (r *roster) likenessOf(name string) (best likeness) {
 	if known, is := r.closest[name]; is {
 		return known
 	}
-	// The words of both names are counted, so that P. Patel shares only one with Raj Patel.
+	// Count the matching words on both sides and use the minimum, so that P. Patel shares only one with Raj Patel.
 	ofName, ofStudent := make([]int, len(r.students)), make([]int, len(r.students))
 	matched := map[string]bool{}
 	parts := words(name)
 	for _, word := range parts[:min(len(parts), tokensMax)] {
 		var sharing []int
 		for _, listed := range r.wordsByFirstByte[word[0]] {
-			if strings.HasPrefix(listed, word) || len(listed) > 2 && strings.HasPrefix(word, listed) { // A listed initial proves nothing.
+			// Short listed words, such as initials, don't count as prefixes.
+			if strings.HasPrefix(listed, word) || len(listed) > 2 && strings.HasPrefix(word, listed) {
 				sharing = append(sharing, r.byWord[listed]...)
 				matched[listed] = true
 			}
@@ -72,7 +74,7 @@ func (r *roster) likenessOf(name string) (best likeness) {
 	return best
 }
 
-// fitsClassmate reports whether the closest matches for a name include anyone besides some students.
+// fitsClassmate reports whether the closest matches for a name include anyone besides the given students.
 func (r *roster) fitsClassmate(name string, students ...int) bool {
 	return len(union(r.closestTo(name), students)) > len(students)
 }
@@ -83,7 +85,7 @@ type spelling struct {
 	isExact  bool
 }
 
-// withSpelling is like withName, but a name is only exact if its accents and spaces fit, too.
+// withSpelling is like withName, but a match is exact only if the accents and spaces agree too.
 func (r *roster) withSpelling(name string) (list []int, isExact bool) {
 	if known, is := r.spellings[name]; is {
 		return known.students, known.isExact
@@ -102,5 +104,5 @@ func (r *roster) withSpelling(name string) (list []int, isExact bool) {
 
 func (r *roster) withWord(word string) []int { return r.byWord.find(words(word)...) }
 
-// isNameWord reports whether a word is in a student's name, and more than an ASCII initial.
+// isNameWord reports whether a word is part of a listed name, and is longer than an ASCII initial.
 func (r *roster) isNameWord(word string) bool { return len(word) > 1 && len(r.withWord(word)) > 0 }

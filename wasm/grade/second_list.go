@@ -9,7 +9,7 @@ import (
 
 type sideBySideError struct{ error }
 
-// secondList returns a column in which other students stand to the right of the first ones, or -1.
+// secondList detects two lists of students side by side. It returns a column of the right-hand list, or -1.
 func (c *columns) secondList() int {
 	names := c.where(func(_ int, r role) bool { return r.isName() })
 	first := max(slices.IndexFunc(c.roles, role.identifies), slices.IndexFunc(c.roles, role.isName))
@@ -34,7 +34,8 @@ func (c *columns) secondList() int {
 	return -1
 }
 
-// haveFullNames reports whether two columns that could both be the students' have the full names of different people.
+// haveFullNames reports whether two columns could both be lists of students, and hold the full names of different
+// people.
 func (c *columns) haveFullNames(first, second int) bool {
 	hasOnlyGuessedNames := roleOf(c.heading(first)) == roleNone && !c.has(func(r role) bool { return r == roleID || r == roleMail })
 	mayBeStudents := !isAboutOthers(c.heading(second)) && c.count(second, isAboutOthers) == 0 && c.mostly(second, looksLikeName)
@@ -46,7 +47,7 @@ func (c *columns) haveFullNames(first, second int) bool {
 	return 2*len(others) > len(rows) && c.hasOtherPeople(first, second)
 }
 
-// areTwoPeople reports whether two cells are full names in one script, without a word in common.
+// areTwoPeople reports whether two cells are full names in the same writing system, with no word in common.
 func areTwoPeople(a, b string, areHeadedAsFull bool) bool {
 	isFull := func(name string) bool {
 		mayBeShortName := len([]rune(name)) == 2 && strings.ContainsFunc(name, isEastAsian) && areHeadedAsFull
@@ -59,7 +60,8 @@ func areTwoPeople(a, b string, areHeadedAsFull bool) bool {
 	return areComparable && !slices.ContainsFunc(words(a), func(word string) bool { return slices.Contains(words(b), word) })
 }
 
-// similarIDs returns the columns further right whose ids or addresses look like those in the first, but are not among them.
+// similarIDs returns the columns to the right of column first that hold different IDs or email addresses in the same
+// format.
 func (c *columns) similarIDs(first int) []int {
 	if first < 0 {
 		return nil
@@ -85,7 +87,8 @@ func (c *columns) withValue(i int) *columns {
 	return &columns{rows: slices.DeleteFunc(slices.Clone(c.rows), func(row sheetRow) bool { return isPlaceholder(row.cell(i)) })}
 }
 
-// repeats reports whether the heading of the first column comes again in the second, above other students.
+// repeats reports whether column second has the same header as column first, or an equivalent one, but lists other
+// students.
 func (c *columns) repeats(first, second int) bool {
 	isSame := func(offset int) bool {
 		return c.heading(first+offset) != "" && strings.EqualFold(c.heading(first+offset), c.heading(second+offset))
@@ -96,7 +99,8 @@ func (c *columns) repeats(first, second int) bool {
 	return second > first+1 && (isSame(0) || isSynonym) && c.hasOtherPeople(first, second)
 }
 
-// hasOtherPeople reports whether most cells of the second column differ from the first, and from each other. A tutor's name repeats.
+// hasOtherPeople reports whether most cells in column second differ from column first and from each other. That
+// excludes a column of tutors, whose names repeat.
 func (c *columns) hasOtherPeople(first, second int) bool {
 	rows := c.withValue(second).rows
 	others := map[string]bool{}

@@ -15,7 +15,6 @@ const cellsMax = 1_000_000
 
 func tooManyCellsError() error { return say.Error("it has more than {limit} cells", cellsMax) }
 
-// sheet holds the rows of a table.
 type sheet = []sheetRow
 
 // sheetList collects the sheets of one file.
@@ -41,14 +40,14 @@ func (l *sheetList) add(rows sheet) error {
 type sheetRow struct {
 	number int // as a spreadsheet program shows it
 	cells  []string
-	width  int // in CSV, the number of cells with the empty ones at the end; otherwise 0
+	width  int // for CSV, the number of cells including trailing empty ones; otherwise 0
 
 	formulas []int // the columns in which a workbook has a formula
 }
 
 func (r sheetRow) hasResult() bool { return slices.ContainsFunc(r.cells, isResultCell) }
 
-// cell returns the text in a column, which may be missing.
+// cell returns the text in a column, or "" if the column is out of range.
 func (r sheetRow) cell(column int) string {
 	if column < 0 || column >= len(r.cells) {
 		return ""
@@ -56,7 +55,7 @@ func (r sheetRow) cell(column int) string {
 	return r.cells[column]
 }
 
-// filled returns the cells of some columns that aren't empty.
+// filled returns the non-empty cells in the given columns.
 func (r sheetRow) filled(columns []int) (cells []string) {
 	for _, i := range columns {
 		if r.cell(i) != "" {
@@ -116,7 +115,7 @@ func (b *sheetBuilder) setRepeated(row, column, count int, text string) {
 	}
 }
 
-// repeatRow copies the latest row, if it has the number row, to the rows before end.
+// repeatRow duplicates the given row into the following rows, up to but excluding end. An empty row isn't copied.
 func (b *sheetBuilder) repeatRow(row, end int) {
 	last := len(b.rows) - 1
 	isFilled := last >= 0 && b.rows[last].number == row
@@ -133,7 +132,7 @@ func (b *sheetBuilder) markFormula(row, column int) {
 	}
 }
 
-// sheetsWithResults returns the tables of a text that has results in them, and nil for any other.
+// sheetsWithResults parses a text as CSV or HTML tables. It returns nil if the text has no results or isn't a table.
 func sheetsWithResults(name, text string) ([]sheet, error) {
 	if !hasLink(text, resultPrefix) && !strings.Contains(text, "glassraft 1") {
 		return nil, nil
@@ -155,7 +154,8 @@ func textSheets(text string) ([]sheet, error) {
 	return []sheet{rows}, err
 }
 
-// looksLikeSheet tells a table from a letter with commas in it: it has a header, or several links in rows of one width.
+// looksLikeSheet distinguishes a table from prose with commas. A table has a header row, or several results in rows of
+// equal width.
 func looksLikeSheet(rows []sheetRow) bool {
 	widths, most := map[int]int{}, 0
 	for _, row := range rows {
@@ -167,7 +167,8 @@ func looksLikeSheet(rows []sheetRow) bool {
 	return most > 1 || most == 1 && findHeader(rows) >= 0
 }
 
-// separators are those among which parseCSV guesses. Names have commas more often than semicolons, so the earlier one wins a tie.
+// separators are the candidates that parseCSV tries. The earlier one wins a tie, so the semicolon precedes the comma,
+// which is more common in names.
 const separators = "\t;,|"
 
 // csvLayout says how a text is written as CSV.
@@ -176,7 +177,7 @@ type csvLayout struct {
 	start     int // the offset of the first row
 }
 
-// parseCSV parses CSV. Unless a first line like sep=; names the separator, it is the one that gives the most regular table.
+// parseCSV parses CSV with the separator that gives the most regular table, unless a first line like sep=; names one.
 func parseCSV(text string) (best sheet, l csvLayout, err error) {
 	first, rest, _ := strings.Cut(text, "\n")
 	if named, is := strings.CutPrefix(strings.ToLower(strings.Trim(first, "\"\r ")), "sep="); is && named != "" {
@@ -196,7 +197,8 @@ func parseCSV(text string) (best sheet, l csvLayout, err error) {
 	return best, l, nil
 }
 
-// splitRows parses CSV with one separator. Its score counts the rows of the most common width, less the misplaced quotes.
+// splitRows parses CSV with one separator. The score rises with the number of rows of the most common width, and falls
+// with misplaced quotes.
 func splitRows(text string, separator byte) (rows []sheetRow, score int, err error) {
 	var b sheetBuilder
 	widths, strays, pastedLines := map[int]int{}, 0, 0
@@ -204,7 +206,8 @@ func splitRows(text string, separator byte) (rows []sheetRow, score int, err err
 		if !cell.isQuoted && strings.Contains(cell.text, `"`) {
 			strays++
 		}
-		if cell.isQuoted && filekind.IsScript(cell.text) { // With another separator, its lines would score as rows.
+		if cell.isQuoted && filekind.IsScript(cell.text) {
+			// With a wrong separator, a pasted script's lines would score as rows, so count them here too.
 			pastedLines += strings.Count(cell.text, "\n")
 		}
 		if !b.set(cell.row, cell.column, cell.text) {

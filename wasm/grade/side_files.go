@@ -5,10 +5,11 @@ import (
 	"slices"
 )
 
-// withoutSideFiles removes what no student has handed in: a copy of the class list, and an empty file that comes with every student's upload.
+// withoutSideFiles removes files that no student handed in: a copy of the class list, and an empty file that the LMS
+// has added to every upload.
 func (r *reader) withoutSideFiles(k *classList, submissions []checked) []checked {
 	if !slices.ContainsFunc(submissions, checked.isResult) {
-		return submissions // The empty files may be the uploads.
+		return submissions // Without any results, the empty files may be what the students handed in.
 	}
 	uploaders, owners := map[int]bool{}, map[string][]int{}
 	for _, each := range submissions {

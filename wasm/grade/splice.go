@@ -19,7 +19,8 @@ type originalCSV struct {
 	csvLayout
 }
 
-// usualDecimalSign returns the sign for a file that has no fractions. Semicolons separate the cells where the comma is taken.
+// usualDecimalSign guesses the decimal sign of a file without fractions. Locales that separate cells with semicolons
+// use a decimal comma.
 func (o originalCSV) usualDecimalSign() string {
 	if o.separator == ';' {
 		return ","
@@ -38,8 +39,9 @@ func (k *classList) rewrite(edits []edit) (name string, content []byte, isConver
 	return stem + ".csv", []byte(convert(k.sheet, edits)), true
 }
 
-// splice returns the file with some cells changed, and reports whether it can find them in its bytes. It finds them by counting separators and
-// line ends, which are ASCII in every encoding. The edits must be sorted, and not in the first row.
+// splice applies edits directly to the file's bytes, which preserves its encoding. It locates cells by counting
+// separators and line ends, which are ASCII in every encoding, and reports whether that worked. The edits must be
+// sorted, and not in the first row.
 func (o originalCSV) splice(edits []edit) (content []byte, ok bool) {
 	if o.content == nil || strings.IndexByte(separators, o.separator) < 0 {
 		return nil, false
@@ -47,7 +49,7 @@ func (o originalCSV) splice(edits []edit) (content []byte, ok bool) {
 	units := unitsOf(o.content)
 	inText := codeUnits{content: []byte(o.text), size: 1}.delimiters(o.separator)
 	inFile := units.delimiters(o.separator)
-	if len(inText) != len(inFile) { // In some East Asian encodings, a bar can be half of a character.
+	if len(inText) != len(inFile) { // In some East Asian encodings, the byte | can be half of a character.
 		return nil, false
 	}
 	copied := 0
@@ -69,7 +71,8 @@ func (o originalCSV) splice(edits []edit) (content []byte, ok bool) {
 	return append(content, o.content[copied:]...), true
 }
 
-// textFor returns the text of the first edits, if they replace a cell or follow it at the end of a short row, and their number.
+// textFor returns the text to write at a cell, and how many of the leading edits it covers. At the end of a short row,
+// the text includes edits to the missing cells, with their separators.
 func (o originalCSV) textFor(cell rawCell, edits []edit) (text string, count int) {
 	column := cell.column
 	for _, e := range edits {
@@ -89,7 +92,7 @@ func (o originalCSV) textFor(cell rawCell, edits []edit) (text string, count int
 type codeUnits struct {
 	content []byte
 	size    int
-	low     int // the place of the low byte in a unit
+	low     int // the offset of the low byte in a unit
 }
 
 func unitsOf(content []byte) codeUnits {
@@ -104,7 +107,7 @@ func unitsOf(content []byte) codeUnits {
 	return units
 }
 
-// is reports whether the unit at an offset is one of some ASCII characters.
+// is reports whether the unit at an offset is one of the given ASCII characters.
 func (u codeUnits) is(offset int, characters string) bool {
 	hasHighByte := u.size == 2 && u.content[offset+1-u.low] != 0
 	return !hasHighByte && strings.IndexByte(characters, u.content[offset+u.low]) >= 0
@@ -134,7 +137,8 @@ func (u codeUnits) appendASCII(content []byte, text string) []byte {
 	return content
 }
 
-// convert returns a sheet as CSV, with some cells changed. Each cell keeps its place, unless that takes too many empty ones.
+// convert returns a sheet as CSV, with edits applied. It preserves empty rows and pads short ones, unless that would
+// exceed cellsMax.
 func convert(rows sheet, edits []edit) string {
 	width := 0
 	for _, row := range rows {
@@ -168,7 +172,7 @@ func padded(cells []string, width int) []string {
 
 var negativeValue = regexp.MustCompile(`^-[\d.,:]+([eE][+-]?\d+)?%?$`)
 
-// asCell returns the cell of a workbook for CSV, in which a text could turn into a formula.
+// asCell escapes a workbook's cell for CSV, where text could be mistaken for a formula.
 func asCell(cell string) string {
 	if negativeValue.MatchString(cell) || isPlaceholder(cell) {
 		return cell

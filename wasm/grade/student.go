@@ -10,14 +10,16 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// student is who handed something in, according to a platform, a form or a mail. The zero value means that none of them says.
+// student describes an uploader, a sender or a row of the class list. The zero value means unknown.
 type student struct {
 	name string
 	mail string
-	ids  []string // student ids and user names
-	// number is a platform's number for a participant. It keeps namesakes apart, but may equal the id of another student.
+	ids  []string // student IDs and user names
+	// number is the LMS's participant number. It distinguishes students with the same name, but may coincide with
+	// another student's ID.
 	number string
-	// isFromCanvas is set if the id is Canvas's own, and the name is run together, as in "lundcy".
+	// isFromCanvas is set if the student comes from a Canvas file name. The ID is then Canvas's internal one, and the
+	// name has no spaces, as in "roesam" for Sam Roe.
 	isFromCanvas bool
 }
 
@@ -30,7 +32,7 @@ func (s student) id() string {
 	return s.number
 }
 
-// String has both the name and the address, since a form may verify only the address.
+// String includes both the name and the email address, since a form may have verified only the address.
 func (s student) String() string {
 	if s.name != "" && s.mail != "" {
 		return clean(s.name, nameLengthMax/2) + " <" + s.mail + ">"
@@ -40,10 +42,11 @@ func (s student) String() string {
 
 func (s student) label() string { return clean(cmp.Or(s.name, s.String()), nameLengthMax) }
 
-// unusableID matches what stands in for a missing id, and an id that a spreadsheet has rounded, such as 2.02302E+11.
+// unusableID matches a placeholder such as N/A, and an ID that a spreadsheet has rounded, such as 2.02302E+11.
 var unusableID = regexp.MustCompile(`(?i)^([^\pL1-9]*|#?n[/.]?a\.?|none|null|unknown|tb[ad]|\d([.,]\d+)?e\+\d+)$`)
 
-// key is the same for two rows of one student. It is "" without a usable id or address, since the other row may be a namesake's.
+// key is equal for two rows of the same student. It is "" if there is no usable ID or email address, since two students
+// can have the same name.
 func (s student) key() string {
 	isUsable := func(id string) bool { return !unusableID.MatchString(id) }
 	if !isUsable(s.mail) && !slices.ContainsFunc(s.ids, isUsable) {
@@ -52,7 +55,7 @@ func (s student) key() string {
 	return s.String() + "\n" + strings.Join(s.ids, "\n")
 }
 
-// mayBeCalled reports whether a name that was typed into a result fits the student. An empty name does.
+// mayBeCalled reports whether a typed name is consistent with the student. An empty name always is.
 func (s student) mayBeCalled(name string) bool {
 	if name == s.name {
 		return true
@@ -74,9 +77,10 @@ func isSameName(a, b string) bool {
 	return slices.ContainsFunc(nameKeys(b), func(key string) bool { return slices.Contains(keys, key) })
 }
 
-// isSpeltAlike reports whether a name that isSameName as a listed one also has its words, with the same accents or with none.
+// isSpeltAlike is a stricter test for two names that pass isSameName. They must be split into the same words, and have
+// the same accents unless one has none.
 func isSpeltAlike(name, listed string) bool {
-	if name == listed || strings.ContainsFunc(name, isEastAsian) { // These scripts need no spaces.
+	if name == listed || strings.ContainsFunc(name, isEastAsian) { // East Asian names don't need spaces.
 		return true
 	}
 	exact := func(text string) []string {
@@ -88,7 +92,7 @@ func isSpeltAlike(name, listed string) bool {
 	return slices.Equal(exact(name), exact(listed)) || (isPlain(name) || isPlain(listed)) && sortedWords(name) == sortedWords(listed)
 }
 
-// nameKeys returns the ways to write a name without spaces: beginning with each of its words, and in alphabetical order.
+// nameKeys returns lookup keys for a name: its words joined without spaces, in each rotation and in alphabetical order.
 func nameKeys(name string) (keys []string) {
 	const wordsMax = 8
 	parts := words(name)
@@ -105,7 +109,7 @@ func nameKeys(name string) (keys []string) {
 // plainLetters replaces the letters that Unicode doesn't take apart into a letter and an accent.
 var plainLetters = strings.NewReplacer("ł", "l", "ø", "o", "đ", "d", "ı", "i", "ß", "ss", "æ", "ae", "œ", "oe", "'", "", "’", "")
 
-// words returns the runs of letters and digits at the start of a text, in lower case and without accents.
+// words splits the first 1,000 bytes of a text into runs of letters and digits, in lower case and without accents.
 func words(text string) []string {
 	text = text[:min(len(text), 1000)]
 	withoutAccent := func(r rune) rune {
@@ -116,7 +120,7 @@ func words(text string) []string {
 	}
 	text = strings.Map(withoutAccent, norm.NFKD.String(text))
 	if !strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII || r == '\'' }) {
-		return splitWords(strings.ToLower(text)) // This saves much of the time.
+		return splitWords(strings.ToLower(text)) // fast path
 	}
 	return splitWords(plainLetters.Replace(strings.ToLower(norm.NFC.String(text))))
 }
@@ -130,7 +134,7 @@ func isEastAsian(r rune) bool {
 	return r > unicode.MaxLatin1 && unicode.In(r, unicode.Han, unicode.Hangul, unicode.Hiragana, unicode.Katakana)
 }
 
-// fullName joins the parts of a name in the order that its script uses.
+// fullName joins a first and a last name. East Asian names have the last name first.
 func fullName(first, last string) string {
 	if strings.ContainsFunc(last, isEastAsian) {
 		first, last = last, first

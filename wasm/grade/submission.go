@@ -15,7 +15,7 @@ const scriptBytesMax = 128 << 10
 type parsedScript struct {
 	*challenge.Definition
 	text   string
-	title  string        // fit for the table
+	title  string        // cleaned for display
 	result *script.Moves // nil for a challenge
 }
 
@@ -45,7 +45,7 @@ func parseScript(text string) (*parsedScript, error) {
 	return parsed, nil
 }
 
-// describe returns the text of an error for people who don't program.
+// describe formats an error for non-programmers.
 func describe(err error) string {
 	if at, is := errors.AsType[script.LineError](err); is {
 		return say.Fill("line {line}: {reason}", at.Line, at.Err.Error())

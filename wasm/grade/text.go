@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/internal/filekind"
 )
 
-// The longest texts in the table, in characters.
+// These limit the texts in the table, in characters.
 const (
 	nameLengthMax   = 120
 	noteLengthMax   = 300
@@ -19,13 +19,13 @@ const (
 	keyLengthMax    = 1000
 )
 
-// magicBytes is enough of a file to know the binary formats that decode refuses.
+// magicBytes is how many leading bytes decode needs to recognize a binary format.
 const magicBytes = 64
 
-// padding has the characters that old programs put behind a text.
+// padding holds the characters that old programs append to a text file.
 const padding = "\x00\x1a"
 
-// decode returns the text of a file, without a byte order mark. The charset reads whatever is neither UTF-8 nor UTF-16.
+// decode returns a file's text without a byte order mark. It calls charset if the file is neither UTF-8 nor UTF-16.
 func decode(content []byte, charset func([]byte) string) (string, error) {
 	switch filekind.Of("", content[:min(len(content), magicBytes)]) {
 	case filekind.OldOffice:
@@ -70,7 +70,8 @@ func withoutFullStop(text string) string {
 // resultInText matches a script from its first line to the last move of its result.
 var resultInText = regexp.MustCompile(`(?m)^[ \t]*glassraft 1[ \t]*\n(?s:.*?)^result\b.*(\n+[ \t]+\S.*)+`)
 
-// pastedResults returns the results that a student has pasted into a longer text, such as a mail or a platform's editor.
+// pastedResults returns the results that a student has pasted into a longer text, such as an email or an LMS text
+// field.
 func pastedResults(text string) []string {
 	start := strings.Index(text, "glassraft 1")
 	if start < 0 {

@@ -7,39 +7,39 @@ import (
 	"glassraft/core/say"
 )
 
-// evidence is what speaks for the authors of an entry.
+// evidence holds everything that indicates who handed in a submission.
 type evidence struct {
 	submission
-	external       []clue // from the path and the row
-	typed          []clue // from the signature in the result
-	all            []clue
-	unlistedSender clue   // a sender who is not in the class list
-	strays         []clue // words of the path that are no exact clue, but point to a classmate
+	external       []clue // from the path, the row and the sender
+	typed          []clue // from the typed name
+	all            []clue // external, followed by typed
+	unlistedSender clue   // a sender or an uploader who is not in the class list
+	strays         []clue
 }
 
-// weigh decides who gets an entry. A platform's record wins. Otherwise the clues must fit one student or team, and no name may
-// contradict them. An exact clue is a listed address, id, login or full name.
+// weigh decides who is credited with a submission. An uploader named by an LMS takes priority. Otherwise the clues must
+// agree on one student or team, and no name may contradict them.
 func (r *roster) weigh(v evidence) match {
 	switch {
-	case v.hasUnlistedUploader(): // The uploader isn't in the class.
+	case v.hasUnlistedUploader():
 		return v.matchUnlistedUploader()
-	case len(v.all) == 0: // Nothing points to anybody.
+	case len(v.all) == 0:
 		return match{doubts: []string{v.describeLackOfClues()}, others: studentsOf(v.strays), couldBeAnyone: true}
 	}
 	students, why := findAuthors(v.all)
 	switch {
-	case len(students) == 0: // The clues fit nobody, or several students.
+	case len(students) == 0: // The clues match nobody, or several students.
 		return r.leaveToTeacher(v, why)
-	case v.hasRecordOf(students), v.all[0].isGroup(): // No name overrules a record, or a team.
+	case v.hasRecordOf(students), v.all[0].isGroup(): // No name can overrule an uploader, an email address or a team.
 		return r.credit(v, students)
 	}
 	if name := r.objection(v, students[0]); name != "" {
 		return r.leaveNameConflictToTeacher(v, students[0], name)
 	}
-	return r.credit(v, students) // A signature that is part of one name is a clue with a doubt: see withName.
+	return r.credit(v, students) // This includes a partial typed name, which has a doubt (see withName).
 }
 
-// objection returns a name that speaks against the one student whom the clues fit, or "".
+// objection returns a name that suggests that the submission isn't from the student whom the clues match, or "".
 func (r *roster) objection(v evidence, student int) string {
 	if name := r.contraryName(v, student); name != "" {
 		return name
@@ -50,7 +50,8 @@ func (r *roster) objection(v evidence, student int) string {
 	return r.contraryStray(v)
 }
 
-// gatherEvidence sorts the clues of an entry. shared has those that all paths have.
+// gatherEvidence combines a submission's clues with its typed name and strays. shared are the clues that all results
+// have.
 func (r *roster) gatherEvidence(sub submission, clues, shared []clue) evidence {
 	v := evidence{submission: sub, typed: r.cluesOfTypedName(sub)}
 	isStranger := func(c clue) bool { return len(c.students) == 0 }
@@ -63,6 +64,7 @@ func (r *roster) gatherEvidence(sub submission, clues, shared []clue) evidence {
 	return v
 }
 
+// statesName reports whether the submission has a typed name or a sender's name.
 func (v evidence) statesName() bool { return v.typedName() != "" || v.sender.name != "" }
 
 // hasOneClue reports whether all clues have the same text, as when a file is named like its folder.
@@ -70,7 +72,7 @@ func (v evidence) hasOneClue() bool {
 	return !slices.ContainsFunc(v.all, func(c clue) bool { return !strings.EqualFold(c.text, v.all[0].text) })
 }
 
-// hasRecordOf reports whether a platform's record or a whole listed address fits exactly these students.
+// hasRecordOf reports whether an LMS's uploader or a complete, listed email address matches exactly these students.
 func (v evidence) hasRecordOf(students []int) bool {
 	return slices.ContainsFunc(v.external, func(c clue) bool {
 		isRecord := c.origin == originLMS || c.hasMail && c.conflict == ""
@@ -78,7 +80,8 @@ func (v evidence) hasRecordOf(students []int) bool {
 	})
 }
 
-// hasUnlistedUploader reports whether a platform names somebody who is not in the class list, and no other clue identifies them.
+// hasUnlistedUploader reports whether an LMS names somebody who is not in the class list, and no other clue identifies
+// them.
 func (v evidence) hasUnlistedUploader() bool {
 	if slices.ContainsFunc(v.external, func(c clue) bool { return !c.isWeakNumber() }) {
 		return v.unlistedSender.kind == kindOutsider && v.external[0].origin == originLMS
@@ -88,7 +91,7 @@ func (v evidence) hasUnlistedUploader() bool {
 
 func (v evidence) matchUnlistedUploader() match {
 	m := match{doubts: []string{v.unlistedSender.doubt}}
-	if v.unlistedSender.kind != kindOutsider { // The list may have them under another name.
+	if v.unlistedSender.kind != kindOutsider { // The class list may have them under another name.
 		m.others, m.couldBeAnyone = studentsOf(v.typed), true
 	}
 	return m
@@ -104,7 +107,7 @@ func (v evidence) describeLackOfClues() string {
 	return say.Text("It has no name.")
 }
 
-// findAuthors returns the student or team that fits all clues, or the reason why the teacher must choose.
+// findAuthors returns the student or team that matches all clues, or the reason why the teacher must choose.
 func findAuthors(clues []clue) (students []int, why string) {
 	first := clues[0]
 	students, why = inCommon(clues)
@@ -128,8 +131,8 @@ func findAuthors(clues []clue) (students []int, why string) {
 	return nil, say.Fill("“{name}” fits several students.", quoted(first.text))
 }
 
-// inCommon returns the students who fit all clues, or else says why nobody does. Clues of one kind in one text name partners, and
-// either of them fits.
+// inCommon returns the students who match all clues, or else the reason why nobody does. Clues of the same kind and
+// origin, such as two names in one file name, are taken to be partners, so matching either is enough.
 func inCommon(clues []clue) (students []int, why string) {
 	students = studentsOf(clues)
 	for _, c := range clues {
@@ -138,21 +141,21 @@ func inCommon(clues []clue) (students []int, why string) {
 		partners := studentsOf(slices.DeleteFunc(slices.Clone(clues), isNoPartner))
 		agreed := intersection(students, union(c.students, partners))
 		switch {
-		case c.origin == originLMS && !c.isGroup() && len(agreed) > 0: // The platform's record decides, whatever follows.
+		case c.origin == originLMS && !c.isGroup() && len(agreed) > 0: // The LMS's uploader overrides later clues.
 			return agreed, ""
-		case c.mayFitByChance(first): // It excludes nobody.
+		case c.mayFitByChance(first): // Ignore the clue.
 		case c.isInconsistent:
 			return nil, c.doubt
 		case len(agreed) == 0:
 			return nil, say.Fill("It names both “{name}” and “{other}”, so choose whose it is.", quoted(first.text), quoted(c.text))
-		case c.isGroup() || !first.isGroup(): // The clues to a team may name different members.
+		case c.isGroup() || !first.isGroup(): // A team isn't narrowed by clues to individual members.
 			students = agreed
 		}
 	}
 	return students, ""
 }
 
-// leaveToTeacher leaves the choice to the teacher.
+// leaveToTeacher returns a match that credits nobody, and lists the candidates.
 func (r *roster) leaveToTeacher(v evidence, why string) match {
 	return match{doubts: []string{why}, others: union(studentsOf(v.all), studentsOf(v.strays), r.closestTo(v.sender.name), r.closestTo(v.typedName()))}
 }

@@ -36,7 +36,7 @@ func (a *archive) openDocumentSheets() ([]sheet, error) {
 	if err != nil || !strings.Contains(markup, "<office:spreadsheet") {
 		return nil, err
 	}
-	list := sheetList{sheets: []sheet{}} // nil would mean that it is no spreadsheet
+	list := sheetList{sheets: []sheet{}} // nil would mean that the file isn't a spreadsheet
 	for _, part := range strings.Split(annotation.ReplaceAllString(markup, ""), "<table:table ")[1:] {
 		rows, err := markupRows(part, "table-row", "table-cell", "covered-table-cell")
 		if err := cmp.Or(err, list.add(rows)); err != nil {
@@ -46,7 +46,8 @@ func (a *archive) openDocumentSheets() ([]sheet, error) {
 	return list.sheets, nil
 }
 
-// storedValue returns the value in the attributes of an OpenDocument cell, whose text may be rounded. Without one, it returns the text.
+// storedValue returns an OpenDocument cell's exact value from its attributes, because the displayed text may be
+// rounded. It returns the text for strings, formatted IDs, links and cells without a value.
 func storedValue(cell tag, text string) string {
 	kind, value := cell.attribute("value-type"), cell.attribute("value")
 	isID := shownID.MatchString(text) && strings.HasSuffix(strings.ReplaceAll(text, "-", ""), value)
@@ -112,7 +113,8 @@ func numberFormats(styles string) map[string]numberFormat {
 	return byStyle
 }
 
-// hyperlinks returns the link behind each cell of a sheet. Some programs put its fragment into the sheet, and others into the relationships.
+// hyperlinks maps a sheet's cells to their links. Some programs store a link's fragment in the sheet, and others in the
+// sheet's relationships (.rels) file.
 func hyperlinks(markup, relationships string) map[string]string {
 	addresses, links := map[string]string{}, map[string]string{}
 	for t := range tags(relationships) {
@@ -152,8 +154,8 @@ func sharedStrings(markup string) (list []string) {
 	return list
 }
 
-// worksheetRows returns the rows of a sheet. It takes the length of each cell from textLeft, since many cells can refer to
-// one long text.
+// worksheetRows returns the rows of a sheet. It subtracts each cell's length from the budget textLeft, since many cells
+// can refer to one long shared string.
 func (w workbook) worksheetRows(markup string, links map[string]string, textLeft *int) ([]sheetRow, error) {
 	var b sheetBuilder
 	var cell tag
@@ -184,7 +186,7 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 			*textLeft -= len(value)
 			text.WriteString(value)
 		case "/c":
-			if text.Len() == 0 && cell.attribute("t") != "str" { // A formula whose value was not saved is not an empty cell.
+			if text.Len() == 0 && cell.attribute("t") != "str" { // If a formula's value wasn't saved, use the formula.
 				text.WriteString(formula)
 			}
 			link := links[cell.attribute("r")]
