@@ -8,8 +8,9 @@
 // Nothing in a result is trusted. Its copy of the challenge is compared with the teacher's, but never run. A file that
 // can't be read gets a row that says why, and doesn't affect the other rows. The package does no file I/O of its own.
 //
-// It can't know who wrote a result, so it credits whoever handed it in. A guess gets a note, and if the evidence points
-// to different students, the teacher has to choose.
+// It can't know who wrote a result, so it credits whoever handed it in. With a class list, it looks for the listed
+// names, IDs and email addresses in a submission's path and row. Without one, it relies on what an LMS, a form or an
+// email says. A guess gets a note. If the clues have no student in common, the teacher must choose who is credited.
 //
 // # Terms
 //

@@ -137,8 +137,8 @@ func (g *gradebook) describeUnattributed() string {
 	return say.Fill("No result was found, but it is unclear who handed in {count} of the uploads.", len(g.unattributed))
 }
 
-// indexPhrases records the phrases in a result's path, row and typed name that could be group names. A short number or
-// a single letter is recorded only as part of a longer phrase, such as "team 3".
+// indexPhrases records the phrases in a result's path, row and typed name that could be group names. A number or a
+// single letter is recorded only as part of a longer phrase, such as "team 3".
 func (g *gradebook) indexPhrases(r *checked) {
 	const nameWordsMax = 6
 	for _, text := range []string{r.path, r.unlabelledCells, r.typedName()} {

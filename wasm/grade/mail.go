@@ -28,8 +28,8 @@ func (c *collector) addMail(content []byte, depth int) (isMail bool, err error) 
 	return len(messages) > 0, err
 }
 
-// addMessage adds the results in one message. Attachments without a result are listed only if the whole message has no
-// result.
+// addMessage adds the results in one message, including damaged ones. Other attachments are listed only if the whole
+// message has no result.
 func (c *collector) addMessage(sub submission, m *mail.Message, depth int) {
 	var texts []string
 	var attached []submission

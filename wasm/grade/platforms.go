@@ -105,7 +105,7 @@ func (r *reader) attribute(submissions []submission) (attributed []submission) {
 }
 
 // uploadersBelow calls uploadersAt for each element of a submission's path, outermost first, until it finds uploaders.
-// It skips the prefix skipped, which ends in a slash.
+// If the path begins with skipped, which is empty or ends in a slash, the search starts after that prefix.
 func (r *reader) uploadersBelow(skipped string, sub submission) (students []student, lms string, where uploaderSpan) {
 	outer := cmp.Or(sub.mailPath, sub.path) + "/" // Ignore attachment names, which the sender chooses.
 	if !strings.HasPrefix(outer, skipped) {

@@ -74,7 +74,7 @@ func findDecimalSign(rows sheet) string {
 }
 
 // statedPoints returns a column's maximum points according to the class list. They can be in a row such as "Points
-// Possible", in the column's header, or in an adjacent column such as "Maximum Grade".
+// Possible", in the column's header, or in the next column, if that has a header such as "Maximum Grade".
 func (k *classList) statedPoints(column int) (points float64, isStated bool) {
 	if points, is := parseNumber(k.pointsRow.cell(column), k.decimalSign); is {
 		return points, true
@@ -92,7 +92,8 @@ func (k *classList) statedPoints(column int) (points float64, isStated bool) {
 	return parseNumber(maximum, k.decimalSign)
 }
 
-// isMaximumOf reports whether heading, such as "HW1 max points", labels the maximum for the column headed other.
+// isMaximumOf reports whether heading, such as "HW1 max points", labels the maximum for the column whose header is
+// other. It must not mention anything else, such as another assignment.
 func isMaximumOf(heading, other string) bool {
 	saysSo := func(word string) bool {
 		return word == "max" || strings.HasPrefix(word, "maxim") || slices.Contains(maximumWords, word)

@@ -7,8 +7,8 @@ import (
 	"unicode"
 )
 
-// roster indexes a class list by email address, ID, name and group. Throughout the package, a student is represented by
-// an index into classList.students, and lists of students are sorted.
+// roster indexes a class list by email address, ID, name and group. It represents a student by an index into
+// classList.students, and its lists of students are sorted.
 type roster struct {
 	*classList
 	byMail    index

@@ -115,7 +115,8 @@ func (b *sheetBuilder) setRepeated(row, column, count int, text string) {
 	}
 }
 
-// repeatRow duplicates the given row into the following rows, up to but excluding end. An empty row isn't copied.
+// repeatRow duplicates the given row, which must be the latest one, into the following rows, up to but excluding end.
+// An empty row isn't copied.
 func (b *sheetBuilder) repeatRow(row, end int) {
 	last := len(b.rows) - 1
 	isFilled := last >= 0 && b.rows[last].number == row
