@@ -14,7 +14,7 @@ func (m *Model) Actions() []action.Action {
 	hasMoved := func() bool { return m.IsOpen() && m.Mode().Shown().Count > 0 }
 	canHandIn := func() bool { return m.IsOpen() && m.Mode().Result == nil }
 	return []action.Action{
-		{ID: action.MakeMove, Help: "Make this move", Enabled: isUnsolved, Do: m.playFrom},
+		{ID: action.MakeMove, Help: "Make this move", Enabled: isUnsolved, Do: m.playAndFocus},
 		{
 			ID: action.UndoMove, Label: "Undo", Help: "Go back one move (Left or Z)", Enabled: hasMoved,
 			Do: func(string) error { return m.goTo(m.Mode().Shown().Count - 1) },
@@ -148,8 +148,8 @@ func (m *Model) Actions() []action.Action {
 		},
 		{
 			ID: action.ResumeChallenge, Label: "Back to the challenge", Help: "Go on with the last challenge where you left it",
-			Enabled: func() bool { return !m.IsOpen() && len(m.left) > 0 },
-			Do:      func(string) error { return m.Resume(m.left[0]) },
+			Enabled: func() bool { return !m.IsOpen() && len(m.recentAttempts) > 0 },
+			Do:      func(string) error { return m.Resume(m.recentAttempts[0]) },
 		},
 	}
 }

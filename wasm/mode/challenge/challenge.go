@@ -17,9 +17,9 @@ import (
 type Model struct {
 	Player string // the name that the player gives in a result
 
-	quizzes uint64                  // how many the player has begun since the page loaded; it keeps their seeds apart
-	left    []*session.SavedAttempt // the attempts that the player has left since the page loaded, newest first
-	deadEnd deadEnd                 // of the player's moves in the open challenge
+	quizzesStarted uint64                  // how many the player has begun since the page loaded; it keeps their seeds apart
+	recentAttempts []*session.SavedAttempt // the attempts that the player has left since the page loaded, newest first
+	deadEnd        deadEnd                 // of the player's moves in the open challenge
 
 	session    *session.Model
 	course     *course.Model

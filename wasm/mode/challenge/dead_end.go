@@ -11,12 +11,12 @@ import (
 // deadEnd is what the page knows about the dead end to which the player's moves lead. A search that is still running,
 // one that has given up and an impossible challenge all look the same, so that none of them gives anything away.
 type deadEnd struct {
-	result     string // the challenge with the player's first moves, as the worker got it last; "" if it has got none
-	moves      int    // the number of those moves
-	isPending  bool   // the worker has not answered yet
-	losingMove int    // the move after which the goals were out of reach; 0 if that is not known
-	isReached  bool   // the player has come to the dead end; until then, the page keeps losingMove to itself
-	didNotRun  bool   // the worker's program is missing, and only the player can have it downloaded
+	result        string // the challenge with the player's first moves, as the worker got it last; "" if it has got none
+	moves         int    // the number of those moves
+	isPending     bool   // the worker has not answered yet
+	losingMove    int    // the move after which the goals were out of reach; 0 if that is not known
+	isReached     bool   // the player has come to the dead end; until then, the page keeps losingMove to itself
+	workerMissing bool   // the worker's program is missing, and only the player can have it downloaded
 }
 
 // headStartMoves is the number of moves before the end of the budget at which the search begins. Proving that an early
@@ -39,7 +39,7 @@ func (s *Mode) LosingMove() int {
 }
 
 // OffersSearch reports whether the player has to ask for the search for the losing move.
-func (s *Mode) OffersSearch() bool { return s.IsDeadEnd() && s.challenges.deadEnd.didNotRun }
+func (s *Mode) OffersSearch() bool { return s.IsDeadEnd() && s.challenges.deadEnd.workerMissing }
 
 // searchDeadEnd asks the worker for the losing move, if the player is at a dead end or near the end of the budget. A
 // search for fewer of the same moves goes on instead: if it finds a losing move, that is also the one of all moves.
@@ -59,7 +59,7 @@ func (m *Model) searchDeadEnd() {
 func (m *Model) startSearch(isAsked bool) {
 	s, d := m.Mode(), &m.deadEnd
 	a := s.Shown()
-	d.result, d.moves, d.isPending, d.didNotRun = a.Result(""), a.Count, true, false
+	d.result, d.moves, d.isPending, d.workerMissing = a.Result(""), a.Count, true, false
 	if solution := s.Challenge.Solution; solution != nil {
 		d.result += script.Moves{Verb: "solution", Lines: solution}.String() + "\n"
 	}
@@ -83,10 +83,10 @@ func (m *Model) forgetDeadEnd() {
 }
 
 // OnLosingMove takes the worker's answer about a result. It ignores one about other moves or another challenge.
-func (m *Model) OnLosingMove(result string, move int, didNotRun bool) {
+func (m *Model) OnLosingMove(result string, move int, workerMissing bool) {
 	if result != m.deadEnd.result || !m.IsOpen() {
 		return
 	}
-	m.deadEnd.losingMove, m.deadEnd.isPending, m.deadEnd.didNotRun = move, false, didNotRun
+	m.deadEnd.losingMove, m.deadEnd.isPending, m.deadEnd.workerMissing = move, false, workerMissing
 	m.searchDeadEnd() // The player may have moved since.
 }

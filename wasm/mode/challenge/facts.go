@@ -30,13 +30,13 @@ func (o *outcome) addState(was, now *view.Node) {
 	case isNew && now.Role == core.PreCandidate.String():
 		o.addPhrase(id, weightNotable, "{nodes} asks for pre-votes", "{nodes} ask for pre-votes")
 	case was.Role == core.Leader.String() && now.Role != was.Role:
-		o.addOf(id, weightUsual, narration.StepsDown())
+		o.addForNode(id, weightUsual, narration.StepsDown())
 	case now.Up && was.Commit < now.Commit:
-		o.addOf(id, weightMinor, narration.LearnsCommit(now.Commit))
+		o.addForNode(id, weightMinor, narration.LearnsCommit(now.Commit))
 	case now.Up && now.Leader != was.Leader && now.Leader != 0 && now.Leader != id:
-		o.addOf(id, weightMinor, narration.Follows(now.Leader))
+		o.addForNode(id, weightMinor, narration.Follows(now.Leader))
 	case was.Term < now.Term:
-		o.addOf(id, weightMinor, narration.EntersTerm(now.Term))
+		o.addForNode(id, weightMinor, narration.EntersTerm(now.Term))
 	}
 }
 
@@ -49,11 +49,11 @@ func (o *outcome) addLog(was, now *view.Node) {
 		}
 	}
 	if i := slices.IndexFunc(was.Log.Entries, lacks(now.Log)); i >= 0 {
-		o.addPhrase(now.ID, o.ofLogs(weightDecisive), "{nodes} loses {entries}", "{nodes} lose {entries}", nameEntries(was.Log.Entries[i:]))
+		o.addPhrase(now.ID, o.logWeight(weightDecisive), "{nodes} loses {entries}", "{nodes} lose {entries}", nameEntries(was.Log.Entries[i:]))
 	}
 	hasWon := now.Role == core.Leader.String() && was.Role != now.Role // Every new leader appends an empty entry.
 	if i := slices.IndexFunc(now.Log.Entries, lacks(was.Log)); i >= 0 && !hasWon {
-		o.addPhrase(now.ID, o.ofLogs(weightUsual), "{nodes} appends {entries}", "{nodes} append {entries}", nameEntries(now.Log.Entries[i:]))
+		o.addPhrase(now.ID, o.logWeight(weightUsual), "{nodes} appends {entries}", "{nodes} append {entries}", nameEntries(now.Log.Entries[i:]))
 	}
 }
 
@@ -72,7 +72,7 @@ func nameEntries(entries []view.Entry) any {
 // addDecision adds what a node has decided, in the words of its card.
 func (o *outcome) addDecision(d *view.Decision) {
 	if w, isListed := o.weigh(d); isListed {
-		o.addOf(d.Node, w, narration.PhraseOf(d))
+		o.addForNode(d.Node, w, narration.PhraseOf(d))
 	}
 }
 
@@ -97,7 +97,7 @@ func (o *outcome) weigh(d *view.Decision) (w weight, isListed bool) {
 		}
 	case view.DecideCommit:
 		if agrees {
-			return o.ofLogs(weightNotable), true
+			return o.logWeight(weightNotable), true
 		}
 		return weightMinor, true
 	case view.DecideSendSnapshot:

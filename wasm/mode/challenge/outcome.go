@@ -26,7 +26,7 @@ const factsMax = 2
 // fact is something that happened in a move. Nodes that did the same share one fact.
 type fact struct {
 	weight weight
-	words  *narration.Phrase
+	phrase *narration.Phrase
 	nodes  []core.NodeID
 }
 
@@ -79,23 +79,23 @@ func (o *outcome) String() string {
 		for j, id := range slices.Sorted(slices.Values(f.nodes)) {
 			names[j] = id.String()
 		}
-		clauses = append(clauses, f.words.Say(len(names), say.List(names)))
+		clauses = append(clauses, f.phrase.Say(len(names), say.List(names)))
 	}
 	return say.Capitalise(cmp.Or(say.Join("{first}; {second}", clauses...), say.Text("nothing changes")))
 }
 
 // add adds a fact that concerns no node, or only one.
 func (o *outcome) add(w weight, text say.Text) {
-	o.addOf(0, w, narration.Finished(text))
+	o.addForNode(0, w, narration.Finished(text))
 }
 
-// addOf adds a fact about a node, or adds the node to an equal fact about others.
-func (o *outcome) addOf(id core.NodeID, w weight, words *narration.Phrase) {
-	text := words.Say(1, "")
-	i := slices.IndexFunc(o.facts, func(f fact) bool { return f.words.Say(1, "") == text })
+// addForNode adds a fact about a node, or adds the node to an equal fact about others.
+func (o *outcome) addForNode(id core.NodeID, w weight, phrase *narration.Phrase) {
+	text := phrase.Say(1, "")
+	i := slices.IndexFunc(o.facts, func(f fact) bool { return f.phrase.Say(1, "") == text })
 	switch {
 	case i < 0:
-		o.facts = append(o.facts, fact{w, words, []core.NodeID{id}})
+		o.facts = append(o.facts, fact{w, phrase, []core.NodeID{id}})
 	case !slices.Contains(o.facts[i].nodes, id):
 		o.facts[i].nodes = append(o.facts[i].nodes, id)
 	}
@@ -103,11 +103,11 @@ func (o *outcome) addOf(id core.NodeID, w weight, words *narration.Phrase) {
 
 // addPhrase adds a fact whose first value is a list of nodes. one is for a single node, and many for several.
 func (o *outcome) addPhrase(id core.NodeID, w weight, one, many say.Text, values ...any) {
-	o.addOf(id, w, narration.NewPhrase(one, many, values...))
+	o.addForNode(id, w, narration.NewPhrase(one, many, values...))
 }
 
-// ofLogs returns the weight of a fact about logs, which tells little if the picture doesn't show them.
-func (o *outcome) ofLogs(w weight) weight {
+// logWeight returns the weight of a fact about logs, which tells little if the picture doesn't show them.
+func (o *outcome) logWeight(w weight) weight {
 	if o.withLogs {
 		return w
 	}

@@ -50,12 +50,12 @@ func (s *Mode) Case() (c *challenge.Case, answers []int) {
 	return s.Shown().Case, nil
 }
 
-// drawMessages begins a quiz again, with a new seed.
-func (m *Model) drawMessages() error {
+// restartQuiz begins a quiz again, with a new seed.
+func (m *Model) restartQuiz() error {
 	s := m.Mode()
-	m.quizzes++
-	s.own, s.Quiz, s.Hints = line{steps: s.own.steps[:1]}, Quiz{}, 0
-	return m.Play(challenge.SeedMove(core.Draw(uint64(m.window.Now()), 0, m.quizzes, 0) % 1e9))
+	m.quizzesStarted++
+	s.own, s.Quiz, s.Hints = moveSequence{steps: s.own.steps[:1]}, Quiz{}, 0
+	return m.Play(challenge.SeedMove(core.Draw(uint64(m.window.Now()), 0, m.quizzesStarted, 0) % 1e9))
 }
 
 // chosenAnswers returns the choices for the open case, or nil unless every question has one.
@@ -92,7 +92,7 @@ func (m *Model) chooseAnswer(arg int) error {
 	return nil
 }
 
-func (m *Model) askLibrary() error {
+func (m *Model) submitAnswers() error {
 	s := m.Mode()
 	s.Hints = 0
 	if err := m.Play(challenge.AnswerMove(m.chosenAnswers())); err != nil {
@@ -172,7 +172,7 @@ func (m *Model) QuizActions() []action.Action {
 		{ID: action.QuizChoose, Help: "Choose this answer", Enabled: m.isAsking, Do: action.IntArg(m.chooseAnswer)},
 		{
 			ID: action.QuizAsk, Label: "Check my answers", Help: "When you have answered every question, let etcd/raft mark your answers",
-			Enabled: func() bool { return m.chosenAnswers() != nil }, Do: action.NoArg(m.askLibrary),
+			Enabled: func() bool { return m.chosenAnswers() != nil }, Do: action.NoArg(m.submitAnswers),
 		},
 		{
 			ID: action.QuizNext, Label: "Next message", Help: "Go on to the next message, or to the score (Right)", Enabled: m.IsMarked,
@@ -190,7 +190,7 @@ func (m *Model) QuizActions() []action.Action {
 			ID: action.QuizAgain, Label: "New messages", Help: "Start again with other messages",
 			Enabled: func() bool { return m.IsQuiz() && m.Mode().IsOwn() },
 			Do: func(string) error {
-				if err := m.drawMessages(); err != nil {
+				if err := m.restartQuiz(); err != nil {
 					return err
 				}
 				return m.showRound(0)

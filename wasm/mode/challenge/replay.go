@@ -72,7 +72,7 @@ func (m *Model) replayWithRules() error {
 func (m *Model) startReplay(r Replay, run *recorder, a *challenge.Attempt, count int) error {
 	s := m.Mode()
 	s.SawRules = s.SawRules || r.Kind == WithRules
-	s.Replay, s.replayed = r, s.newLine(run, a)
+	s.Replay, s.replayed = r, s.newSequence(run, a)
 	err := m.show(count)
 	s.focus(FocusOutcome, panels.Selection{})
 	return err

@@ -67,7 +67,7 @@ func (m *Model) SetGrade(genuine bool, differences string) {
 
 // OwnTexts returns the scripts that were opened here and are not of the course, the latest first. Some may be results.
 func (m *Model) OwnTexts() (texts []string) {
-	attempts := append([]*session.SavedAttempt{m.session.Mode().Bookmark().Attempt}, m.left...)
+	attempts := append([]*session.SavedAttempt{m.session.Mode().Bookmark().Attempt}, m.recentAttempts...)
 	for _, run := range m.autosave.Runs() {
 		attempts = append(attempts, run.Attempt)
 	}

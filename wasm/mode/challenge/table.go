@@ -15,7 +15,7 @@ import (
 // TableScope implements table.Scoper.
 func (s *Mode) TableScope() table.Scope {
 	l := s.shown()
-	return table.Scope{Topics: s.Topics, Need: s.need, Since: l.steps[max(l.at-1, 0)].Events}
+	return table.Scope{Topics: s.Topics, Need: s.tableNeed, Since: l.steps[max(l.at-1, 0)].Events}
 }
 
 // tableNeedOf returns the room for a challenge's start and for what its moves may add. It ignores the solution, because the size of

@@ -21,8 +21,8 @@ type Summary struct {
 	News     []string // what came of it
 }
 
-// newsMax limits the items of the story that are told about one move. The last ones are the outcome.
-const newsMax = 3
+// storyItemsMax limits the items of the story that are told about one move. The last ones are the outcome.
+const storyItemsMax = 3
 
 // summarise explains the last move. A move that the player aims at a node or a message is told by its first event, since the others
 // only carry it out. One that concerns the whole cluster is told by its keyEvent. An ignored rule matters more than both.
@@ -42,7 +42,7 @@ func (m *Model) summarise() error {
 	}
 	var doomed []string // writes that the story calls lost, although a log still shows them
 	story := h.Story(events[a.Events-1])
-	for i := max(h.Story(events[a.Before.Events-1]).Len(), story.Len()-newsMax); i < story.Len(); i++ {
+	for i := max(h.Story(events[a.Before.Events-1]).Len(), story.Len()-storyItemsMax); i < story.Len(); i++ {
 		item := story.Item(i)
 		text := say.Fill("{text}.", item.Text)
 		switch {

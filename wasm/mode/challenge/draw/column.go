@@ -55,7 +55,7 @@ func drawTask(b *ui.Builder, parent string, s *game.Mode) {
 func drawBody(b *ui.Builder, body string, m *app.Model, s *game.Mode) {
 	drawViolations(b, body, m)
 	drawPieceWithoutRow(b, body, m, s)
-	drawNews(b, body, s)
+	drawAnnouncement(b, body, s)
 	drawVerdict(b, body, s)
 	switch {
 	case isPlaying(s):
@@ -137,7 +137,7 @@ func drawFooter(b *ui.Builder, m *app.Model, s *game.Mode) {
 		if hasWon(s) {
 			b.ReadOnButton(row)
 		}
-		drawWayOn(b, row, m, s)
+		drawContinueButton(b, row, m, s)
 		return
 	}
 	if len(s.Challenge.Hints) > 0 {

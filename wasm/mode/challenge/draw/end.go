@@ -30,8 +30,8 @@ func drawSolved(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 		}
 	}
 	row := b.Add(parent, "challenge.next-links", "div", "class", "buttons")
-	hasWayOn := replaysFirst(m, s) || len(m.Course.NextLinks(m.Challenges.Source().Name)) > 0
-	drawHandIn(b, row, m, s, ui.When(!hasWayOn && !s.HandingIn, "primary"))
+	canContinue := replaysFirst(m, s) || len(m.Course.NextLinks(m.Challenges.Source().Name)) > 0
+	drawHandIn(b, row, m, s, ui.When(!canContinue && !s.HandingIn, "primary"))
 }
 
 // replaysFirst reports whether the replay with every rule on comes before the next challenge.
@@ -51,8 +51,8 @@ func drawNextLinks(b *ui.Builder, row string, links []course.NextLink) {
 	}
 }
 
-// drawWayOn draws the main button of a solved challenge, a replay or a result, if it has one.
-func drawWayOn(b *ui.Builder, row string, m *app.Model, s *game.Mode) {
+// drawContinueButton draws the main button of a solved challenge, a replay or a result, if it has one.
+func drawContinueButton(b *ui.Builder, row string, m *app.Model, s *game.Mode) {
 	at, last, r := s.Shown().Count, len(s.Steps())-1, s.Replay
 	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
 	switch {
@@ -208,7 +208,7 @@ func drawCheckedResult(b *ui.Builder, parent string, m *app.Model, s *game.Mode)
 	}
 	drawLead(b, parent, "challenge.trust", class, "result-trust", lead, rest)
 	if r.Graded {
-		drawWaysToGrades(b, parent, m)
+		drawGradesNavigation(b, parent, m)
 	}
 	row := b.Add(parent, "challenge.next-links", "div", "class", "buttons")
 	b.ActionButton(row, m, action.TryChallenge, "")

@@ -192,8 +192,8 @@ func drawGradeRows(b *ui.Builder, rows []table.Row) {
 	}
 }
 
-// drawWaysToGrades draws the buttons that lead from an opened result to the table that it came from.
-func drawWaysToGrades(b *ui.Builder, parent string, m *app.Model) {
+// drawGradesNavigation draws the buttons that lead from an opened result to the table that it came from.
+func drawGradesNavigation(b *ui.Builder, parent string, m *app.Model) {
 	if m.Grades.Table == nil {
 		return
 	}

@@ -15,7 +15,7 @@ import (
 // drawHead draws the top of the column: the number of moves, and the button that opens them.
 func drawHead(b *ui.Builder, m *app.Model, s *game.Mode) {
 	head := b.Add(ui.RootChallengeHead, "challenge.head", "div", "class", "lines")
-	drawWhere(b, head, m, s)
+	drawTitleLine(b, head, m, s)
 	isFolded := m.Window.Narrow && !s.ShowsTask && isPlaying(s) && !s.Unfolded
 	row := b.Add(head, "challenge.standing", "div", "class", "standing"+ui.When(isFolded, " folded"))
 	if isPlaying(s) {
@@ -38,8 +38,8 @@ func drawHead(b *ui.Builder, m *app.Model, s *game.Mode) {
 	b.Text(row, "challenge.count", "span", made, "class", "count", "data-testid", "challenge-count")
 }
 
-// drawWhere draws the first line of the column. It shows only for a result, and where the page has no header.
-func drawWhere(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
+// drawTitleLine draws the first line of the column. It shows only for a result, and where the page has no header.
+func drawTitleLine(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	row := b.Add(parent, "challenge.where", "p", "class", "where"+ui.When(s.Result != nil, " of-result"))
 	title := ui.Either(s.Result != nil, describeKind(m, s), cmp.Or(s.Challenge.Title, describeKind(m, s)))
 	holder := row

@@ -48,8 +48,8 @@ func describeVerdict(s *game.Mode) (text say.Text, class string) {
 	return s.Instruction(), ""
 }
 
-// drawNews has screen readers announce what the shown move did.
-func drawNews(b *ui.Builder, parent string, s *game.Mode) {
+// drawAnnouncement has screen readers announce what the shown move did.
+func drawAnnouncement(b *ui.Builder, parent string, s *game.Mode) {
 	at := s.Shown().Count
 	news := b.Add(b.Add(parent, "challenge.news", "div", "class", "aside"), "challenge.news.region", "div", "class", "outcome", "data-speak", "parts")
 	if outcome := s.Steps()[at].Outcome; outcome != "" {
@@ -73,12 +73,12 @@ func drawHistory(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 func drawMadeMove(b *ui.Builder, list string, m *app.Model, s *game.Mode, step game.Step) {
 	n, at, losing := strconv.Itoa(step.Count), s.Shown().Count, s.LosingMove()
 	isShown, offersBack := step.Count == at, losing > 0 && losing <= at
-	isStop := s.Replay.Kind == game.WithRules && step.Count == s.Replay.Stop && at >= step.Count
+	ruleIntervenes := s.Replay.Kind == game.WithRules && step.Count == s.Replay.Stop && at >= step.Count
 	class := ""
 	switch {
 	case step.Count == losing:
 		class = "losing"
-	case isStop:
+	case ruleIntervenes:
 		class = "stop"
 	case step.Count > at || losing > 0 && step.Count > losing:
 		class = "later"
@@ -87,7 +87,7 @@ func drawMadeMove(b *ui.Builder, list string, m *app.Model, s *game.Mode, step g
 	isAtEnd := hasWon(s) || s.IsDeadEnd() || s.Result != nil && at == len(s.Steps())-1
 	isInView := step.Count == max(at, 1) && !isAtEnd
 	item := b.Add(list, "challenge.made."+n, "li", "class", class,
-		"data-in-view", ui.When(isInView || isShown && isStop, ui.Either(m.Appearance.Tools, "explained", "yes")))
+		"data-in-view", ui.When(isInView || isShown && ruleIntervenes, ui.Either(m.Appearance.Tools, "explained", "yes")))
 	button := b.Add(item, item+".button", "button", "type", "button", "class", ui.When(isShown && at < len(s.Steps())-1, "shown"),
 		"data-act", string(action.GoToMove), "data-arg", n, "data-testid", "challenge-step", "aria-current", ui.When(isShown, "step"))
 	b.Text(button, item+".n", "span", n, "class", "n")
@@ -95,8 +95,8 @@ func drawMadeMove(b *ui.Builder, list string, m *app.Model, s *game.Mode, step g
 	if step.Outcome != "" {
 		b.Text(button, item+".did", "span", step.Outcome, "class", "did", "data-testid", "challenge-did")
 	}
-	if isShown && (isStop || m.Appearance.Tools) {
-		drawExplanation(b, item, s, isStop)
+	if isShown && (ruleIntervenes || m.Appearance.Tools) {
+		drawExplanation(b, item, s, ruleIntervenes)
 	}
 	if step.Count == losing {
 		b.Text(item, "challenge.losing", "p", outOfReach, "id", "out-of-reach", "class", "why", "data-testid", "challenge-losing")
@@ -109,14 +109,14 @@ func drawMadeMove(b *ui.Builder, list string, m *app.Model, s *game.Mode, step g
 }
 
 // drawExplanation draws the sentences about the shown move. isStop says that a rule makes its first difference in it.
-func drawExplanation(b *ui.Builder, parent string, s *game.Mode, isStop bool) {
+func drawExplanation(b *ui.Builder, parent string, s *game.Mode, ruleIntervenes bool) {
 	earlier, news := say.Sentences(s.Summary.Earlier...), say.Sentences(s.Summary.News...)
 	lead, text := "", say.Sentences(earlier, s.Summary.Sentence, news)
-	if isStop {
+	if ruleIntervenes {
 		lead = say.Text(ui.Either(s.Replay.Rules != 0, "Here the rule stops you.", "Here a correct driver differs."))
 		text = s.Summary.Sentence
 	}
 	if text != "" {
-		drawLead(b, parent, "challenge.said", "said"+ui.When(isStop, " good"), "challenge-told", lead, text)
+		drawLead(b, parent, "challenge.said", "said"+ui.When(ruleIntervenes, " good"), "challenge-told", lead, text)
 	}
 }

@@ -32,8 +32,8 @@ func nodeExtras(s *game.Mode, id core.NodeID) ui.NodeExtras {
 	return ui.NodeExtras{Class: class, Point: pieceName(piece)}
 }
 
-// nodeLetterPlace returns the centre of a node's letter, on the upper part of its edge and within the stage.
-func nodeLetterPlace(l *stagedraw.Layout, id core.NodeID) stage.Pixel {
+// nodeLetterPosition returns the centre of a node's letter, on the upper part of its edge and within the stage.
+func nodeLetterPosition(l *stagedraw.Layout, id core.NodeID) stage.Pixel {
 	node := l.NodePosition(id)
 	towards := stage.Pixel{X: -1 / math.Sqrt2, Y: -1 / math.Sqrt2}
 	switch {
@@ -51,7 +51,7 @@ func drawNodeLetters(b *board, m *app.Model) {
 	for i := range b.Layout.Nodes {
 		piece := panels.Selection{Node: core.NodeID(i + 1)}
 		if letter := letterOf(m, piece); letter != "" {
-			key, at := "letter."+pieceName(piece), nodeLetterPlace(&b.Layout, piece.Node)
+			key, at := "letter."+pieceName(piece), nodeLetterPosition(&b.Layout, piece.Node)
 			b.AddGroup(key, [2]any{letter, at}, func() { drawLetter(b, ui.RootOverlay, key, letter, at) })
 		}
 	}

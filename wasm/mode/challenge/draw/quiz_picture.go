@@ -134,7 +134,7 @@ func (p *quizPicture) drawComparisons() {
 		if own := log[len(log)-1].GetTerm(); m.GetLogTerm() != own {
 			words = ui.Either(m.GetLogTerm() > own, "newer", "older")
 		}
-		p.drawJoin(slots, int(m.GetIndex()), len(log))
+		p.drawConnector(slots, int(m.GetIndex()), len(log))
 		p.put(slots[m.GetIndex()], "tag", words)
 	case m.GetType() == raftpb.MsgApp:
 		compare(m.GetIndex(), m.GetLogTerm())
@@ -146,8 +146,8 @@ func (p *quizPicture) drawComparisons() {
 	}
 }
 
-// drawJoin leads the line from the message's last entry along the row to the receiver's last entry, if that is at another index.
-func (p *quizPicture) drawJoin(slots []string, from, to int) {
+// drawConnector leads the line from the message's last entry along the row to the receiver's last entry, if that is at another index.
+func (p *quizPicture) drawConnector(slots []string, from, to int) {
 	first, last := min(from, to), max(from, to)
 	for i := max(first, 1); i <= last && from != to; i++ {
 		p.put(slots[i], "join"+ui.When(i == first, " first")+ui.When(i == last, " last")+ui.When(i == to, " down"), "")

@@ -76,15 +76,15 @@ func (m *Model) assign(arg string) error {
 	}
 	book.Uploads = slices.Clone(book.Uploads)
 	u := &book.Uploads[index]
-	place, rest := cutIndex(rest, len(u.Students)+1)
-	if place < 0 {
+	position, rest := cutIndex(rest, len(u.Students)+1)
+	if position < 0 {
 		return action.ErrGone
 	}
 	var chosen []int
 	if student, _ := cutIndex(rest, len(book.Students)); student >= 0 {
 		chosen = []int{student}
 	}
-	u.Students = slices.Concat(u.Students[:place], chosen, u.Students[min(place+1, len(u.Students)):])
+	u.Students = slices.Concat(u.Students[:position], chosen, u.Students[min(position+1, len(u.Students)):])
 	u.IsAssigned = true
 	assigned := table.Assigned{Source: u.Key}
 	for _, i := range u.Students {

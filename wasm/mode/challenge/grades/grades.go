@@ -29,8 +29,8 @@ type Model struct {
 	// Picked is the key of a result that the teacher wants to give to other students, or "".
 	Picked string
 
-	answered     *table.Answer    // Table without the choices that the worker has yet to take
-	waiting      []func()         // they save the files that the teacher asked for while the worker was grading
+	lastAnswer   *table.Answer    // Table without the choices that the worker has yet to take
+	pendingSaves []func()         // they save the files that the teacher asked for while the worker was grading
 	savedMatches []table.Assigned // the matches that were made by hand, as of the latest file that has them
 	dialogs      *dialog.Model
 	window       *browser.Window
@@ -76,7 +76,7 @@ func (m *Model) KeepsResults() bool { return m.IsOpen() || m.HasUnsavedMatches()
 func (m *Model) ShowProgress(fraction float64) {
 	if fraction == 0 && !m.IsOpen() {
 		if !m.KeepsResults() {
-			m.Table, m.answered, m.waiting, m.savedMatches = nil, nil, nil, nil
+			m.Table, m.lastAnswer, m.pendingSaves, m.savedMatches = nil, nil, nil, nil
 		}
 		m.open()
 	}
@@ -85,15 +85,15 @@ func (m *Model) ShowProgress(fraction float64) {
 
 // Show shows the worker's table, or why there is no new one.
 func (m *Model) Show(answer []byte, failure string) error {
-	waiting := m.waiting
-	m.waiting = nil
+	waiting := m.pendingSaves
+	m.pendingSaves = nil
 	m.Busy, m.Error = false, failure
 	if failure != "" {
-		m.Table = m.answered // The menus must not show a choice that the saved files lack.
+		m.Table = m.lastAnswer // The menus must not show a choice that the saved files lack.
 		return nil
 	}
-	m.answered = &table.Answer{}
-	m.Table, m.Next = m.answered, 0
+	m.lastAnswer = &table.Answer{}
+	m.Table, m.Next = m.lastAnswer, 0
 	err := json.Unmarshal(answer, m.Table)
 	m.findOwn()
 	if err != nil {
@@ -173,7 +173,7 @@ func (m *Model) hasTable() bool { return m.Table != nil }
 
 func (m *Model) useOffered(index int) error { return m.use(m.Table.Offered, index) }
 
-func (m *Model) useAsSet(index int) error { return m.use(m.Table.Challenges, index) }
+func (m *Model) addToGradebook(index int) error { return m.use(m.Table.Challenges, index) }
 
 func (m *Model) useOwn(index int) error { return m.use(m.Own, index) }
 
@@ -224,7 +224,7 @@ func (m *Model) whenGraded(exists func() bool, save func()) func(string) error {
 	}
 	return action.Simple(func() {
 		if m.Busy {
-			m.waiting = append(m.waiting, saveNow)
+			m.pendingSaves = append(m.pendingSaves, saveNow)
 			return
 		}
 		saveNow()
@@ -256,7 +256,7 @@ func (m *Model) clear() {
 		m.Error = unsavedMatchesWarning
 		return
 	}
-	m.Table, m.answered, m.waiting, m.savedMatches = nil, nil, nil, nil
+	m.Table, m.lastAnswer, m.pendingSaves, m.savedMatches = nil, nil, nil, nil
 	m.Busy, m.Error, m.Picked = false, "", ""
 	m.findOwn()
 	m.window.Send(browser.ForgetResults{})
@@ -268,7 +268,7 @@ func (m *Model) Actions() []action.Action {
 		{ID: action.GradeResults, Label: "Grade results …", Help: "Check the results of challenges that your students have handed in as homework", Do: action.Simple(m.open)},
 		{ID: action.ChooseGradeFiles, Help: "Choose from your computer", Enabled: m.IsOpen, Do: m.choose},
 		{ID: action.GradeAgainst, Help: "Grade the results against this challenge", Enabled: m.hasTable, Do: action.IntArg(m.useOffered)},
-		{ID: action.GradeAsSet, Help: "Give this challenge a column in the gradebook", Enabled: m.hasTable, Do: action.IntArg(m.useAsSet)},
+		{ID: action.GradeAsSet, Help: "Give this challenge a column in the gradebook", Enabled: m.hasTable, Do: action.IntArg(m.addToGradebook)},
 		{ID: action.GradeAgainstOwn, Help: "Grade the results against this challenge", Enabled: m.IsOpen, Do: action.IntArg(m.useOwn)},
 		{ID: action.GradeAgainstLink, Help: "Grade the results against the challenge in this link", Enabled: m.IsOpen, Do: func(string) error { return m.useLink() }},
 		{ID: action.OpenGraded, Help: "Open this result", Enabled: m.hasTable, Do: action.IntArg(m.openResult)},

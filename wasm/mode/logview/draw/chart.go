@@ -24,19 +24,19 @@ const (
 // chartLayout places the shapes of the report's chart.
 type chartLayout struct {
 	*recording.Chart
-	left, right, pitch float64
-	narrow             bool
-	labels             []stage.Box // the room that labels have taken
+	left, right, rowHeight float64
+	narrow                 bool
+	labels                 []stage.Box // the room that labels have taken
 }
 
 func newChartLayout(m *app.Model) *chartLayout {
-	c := &chartLayout{Chart: m.LogView.Chart(), right: m.Panels.Sizes[ui.RootChart].Width, pitch: 46}
+	c := &chartLayout{Chart: m.LogView.Chart(), right: m.Panels.Sizes[ui.RootChart].Width, rowHeight: 46}
 	if c.right == 0 {
 		c.right = chartWidthDefault
 	}
 	c.narrow = c.right < chartWidthNarrow
 	if !c.narrow {
-		c.pitch = 40
+		c.rowHeight = 40
 		for _, name := range c.Rows {
 			c.left = max(c.left, min(textWidth(name)*1.25+16, chartNameWidthMax))
 		}
@@ -56,7 +56,7 @@ func (c *chartLayout) y(row int) float64 {
 	if row == len(c.Rows) {
 		return c.y(row-1) + 28
 	}
-	return c.pitch*float64(row+1) - 8
+	return c.rowHeight*float64(row+1) - 8
 }
 
 // gapLabelY returns the middle of the label of a time without a leader. In a narrow chart, it would leave no room for the times.

@@ -69,20 +69,20 @@ const verdictLengthLong = 110
 
 // drawReportSummary draws the verdict, then the sentences that have a status, and then the others.
 func drawReportSummary(b *ui.Builder, m *app.Model, passages recording.Report) {
-	const words = "report.summary"
-	b.Add("report.top", words, "div", "class", "finding", "translate", "no")
+	const summaryKey = "report.summary"
+	b.Add("report.top", summaryKey, "div", "class", "finding", "translate", "no")
 	if len(passages) > 0 {
-		headline := b.Add(words, "report.headline", "h2", "class", ui.When(len(passages[0].Text) > verdictLengthLong, "long"))
+		headline := b.Add(summaryKey, "report.headline", "h2", "class", ui.When(len(passages[0].Text) > verdictLengthLong, "long"))
 		drawSentence(b, m, headline, 1, "")
-		drawQuotes(b, m, words, 1)
+		drawQuotes(b, m, summaryKey, 1)
 	}
-	chips := b.Add(words, "report.chips", "div", "class", "chips")
+	chips := b.Add(summaryKey, "report.chips", "div", "class", "chips")
 	for i, p := range passages {
 		switch works := p.Status == recording.Working; {
 		case i == 0 || p.Kind != recording.Summary:
 		case p.Status == recording.NoStatus:
-			drawSentence(b, m, words, i+1, "gist")
-			drawQuotes(b, m, words, i+1)
+			drawSentence(b, m, summaryKey, i+1, "gist")
+			drawQuotes(b, m, summaryKey, i+1)
 		default:
 			chip := b.Add(chips, passageKey(p, i+1)+".chip", "p", "class", "chip "+ui.Either(works, "working", "risk"))
 			// Translators: stands before something in the cluster that is in order.
@@ -92,7 +92,7 @@ func drawReportSummary(b *ui.Builder, m *app.Model, passages recording.Report) {
 		}
 	}
 	if len(passages) > 0 {
-		drawPassageLinks(b, words, 1, passages[0])
+		drawPassageLinks(b, summaryKey, 1, passages[0])
 	}
 }
 
