@@ -6,7 +6,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawAuthorBar offers the next steps to somebody who plays the challenge from their editor.
+// drawAuthorBar draws the buttons for an author who is trying out the challenge from the editor.
 func drawAuthorBar(b *ui.Builder, m *app.Model) {
 	if !m.Author.PlaysDraft() {
 		return

@@ -12,10 +12,10 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawColumn draws the column beside the picture. Its head and its foot stay in place, and the rest scrolls.
+// drawColumn draws the column beside the picture. Its header and footer are fixed, and the part between them scrolls.
 func drawColumn(b *ui.Builder, m *app.Model, s *game.Mode) {
 	b.AddGroup("challenge.head", nil, func() { drawHead(b, m, s) })
-	key := "challenge." + strconv.Itoa(m.Session.Generation) // Another challenge is another page.
+	key := "challenge." + strconv.Itoa(m.Session.Generation) // Each challenge gets a new element; see data-page.
 	b.AddGroup(key, nil, func() {
 		flow := b.Add(ui.RootChallengePanel, key, "div", "class", "attempt"+ui.When(isTaskFolded(m, s), " folded"),
 			"data-page", ui.When(s.Follows, "yes"), "data-testid", "challenge")
@@ -79,14 +79,14 @@ func drawBody(b *ui.Builder, body string, m *app.Model, s *game.Mode) {
 	}
 }
 
-// drawHelp draws what helps the player while the challenge is not solved.
+// drawHelp draws the advice at a dead end, the hints, and the button that skips an unsolved challenge.
 func drawHelp(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	if s.OffersSearch() {
 		b.Text(parent, "challenge.stuck", "p", "Go back, and try another way.", "class", "how", "data-testid", "challenge-stuck")
 		b.Text(parent, "challenge.search", "button", "Find the move that went wrong", "type", "button",
 			"data-act", string(action.FindLosingMove), "data-testid", string(action.FindLosingMove))
 	} else if s.IsDeadEnd() && s.LosingMove() == 0 {
-		// It says the same during the search and after it, so that it gives no impossible challenge away.
+		// The text is the same during and after the search, so that it doesn't reveal that a challenge is impossible.
 		advice := say.Text("Go back, and try another way. If the page finds the move that went wrong, it will mark it; that can take a minute.")
 		b.Text(parent, "challenge.stuck", "p", advice, "class", "how", "data-testid", "challenge-stuck")
 	}
@@ -103,7 +103,8 @@ func drawHelp(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	}
 }
 
-// drawReasons draws the reasons that continue "This is impossible because", and what is wrong with the one that was checked.
+// drawReasons draws the reasons that complete "This is impossible because", and the feedback if the checked reason was
+// wrong.
 func drawReasons(b *ui.Builder, parent string, s *game.Mode) {
 	b.Text(parent, "challenge.because", "h3", "This is impossible because …", "id", "because", "class", "because")
 	list := b.Add(parent, "challenge.reasons", "div", "class", "options reasons", "role", "group", "aria-labelledby", "because")
@@ -114,14 +115,15 @@ func drawReasons(b *ui.Builder, parent string, s *game.Mode) {
 			"aria-pressed", strconv.FormatBool(i == s.Reason), "data-focus", ui.When(i == 0, focusAt(s, game.FocusReasons)))
 	}
 	answer := b.Add(parent, "challenge.answer", "div", "class", "outcome", "data-speak", "parts")
-	if s.Refuted { // Without a reply of its own, the reason may be true. The words must not tell whether another one is right.
+	if s.Refuted { // The default feedback must neither call the reason false nor reveal whether another is right.
 		drawLead(b, answer, "challenge.refuted", "box bad", "challenge-refuted", "Not convincing.",
 			cmp.Or(s.Challenge.Reasons[s.Reason].Why, "Keep trying, or look for another reason."), "data-in-view", "yes")
 	}
 	b.Text(parent, "challenge.every", "p", "Every challenge offers this answer, even one that can be solved.", "class", "how")
 }
 
-// drawFooter draws Undo and, beside it, the help while the challenge is open, or else the way on.
+// drawFooter draws the buttons at the bottom of the column. Undo is followed by Hint and "This is impossible" while the
+// player's attempt is unsolved, and otherwise by the button that continues. The list of reasons has its own buttons.
 func drawFooter(b *ui.Builder, m *app.Model, s *game.Mode) {
 	row := b.Add(ui.RootChallengeFoot, "challenge.footer", "div", "class", "footer")
 	if s.Claiming {

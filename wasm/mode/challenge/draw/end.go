@@ -13,7 +13,8 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawSolved draws what the challenge teaches, and the button to hand it in. The footer has the way on.
+// drawSolved draws what the solved challenge teaches, and the button for handing in. The button that continues is in
+// the footer.
 func drawSolved(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	a, c, best := s.Shown(), s.Challenge, m.Challenges.Best()
 	if reason := s.Claimed(); reason != nil {
@@ -34,12 +35,13 @@ func drawSolved(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	drawHandIn(b, row, m, s, ui.When(!canContinue && !s.HandingIn, "primary"))
 }
 
-// replaysFirst reports whether the replay with every rule on comes before the next challenge.
+// replaysFirst reports whether the main button should offer the replay with every rule on, rather than the next
+// challenge.
 func replaysFirst(m *app.Model, s *game.Mode) bool {
 	return ui.IsEnabled(m, action.ReplayWithRules) && !s.SawRules
 }
 
-// drawNextLinks draws buttons that lead on from a solved challenge.
+// drawNextLinks draws buttons that open what follows a solved challenge in the course.
 func drawNextLinks(b *ui.Builder, row string, links []course.NextLink) {
 	for i, next := range links {
 		b.Text(row, "challenge.next-link."+strconv.Itoa(i), "button", next.Label,
@@ -51,7 +53,8 @@ func drawNextLinks(b *ui.Builder, row string, links []course.NextLink) {
 	}
 }
 
-// drawContinueButton draws the main button of a solved challenge, a replay or a result, if it has one.
+// drawContinueButton draws the main button of a solved challenge, a replay or a result, if there is anything to
+// continue with.
 func drawContinueButton(b *ui.Builder, row string, m *app.Model, s *game.Mode) {
 	at, last, r := s.Shown().Count, len(s.Steps())-1, s.Replay
 	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
@@ -77,14 +80,15 @@ func endReplayLabel(s *game.Mode) say.Text {
 	return ui.Either(s.Result == nil, "Back to your moves", "Back to the result")
 }
 
-// drawHandIn draws the button that opens and closes the fields of the player's result.
+// drawHandIn draws the button that opens and closes the form for handing in a result.
 func drawHandIn(b *ui.Builder, row string, m *app.Model, s *game.Mode, class string) {
 	a, _ := m.Dispatcher.ByID(action.HandIn)
 	b.Text(row, row+".hand-in", "button", a.Label, "type", "button", "class", class, "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help,
 		"aria-expanded", strconv.FormatBool(s.HandingIn))
 }
 
-// isHandingIn reports whether the panel shows the fields of the player's result. It leaves them to the dialog Share, if that is open.
+// isHandingIn reports whether the column shows the form for handing in a result. It doesn't while a dialog is open,
+// because the Share dialog has the same form.
 func isHandingIn(m *app.Model, s *game.Mode) bool {
 	return s.HandingIn && s.IsOwn() && !s.Claiming && !m.Dialogs.IsOpen()
 }
@@ -94,7 +98,7 @@ func replayLabel(m *app.Model) say.Text {
 	return ui.Either(m.Session.RulesOff() != 0, "Replay with the rule on", "Replay with a correct driver")
 }
 
-// drawReplay draws how a replay ends, and the ways out of it that the footer doesn't have.
+// drawReplay draws the outcome of a replay, and those buttons for leaving the replay that aren't in the footer.
 func drawReplay(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	a, r, last := s.Shown(), s.Replay, len(s.Steps())-1
 	if a.Count == last && r.Kind == game.WithRules {
@@ -115,7 +119,7 @@ func drawReplay(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	b.ActionButton(row, m, action.EndReplay, endReplayLabel(s))
 }
 
-// drawOwnResult draws the fields with which the player hands in the attempt.
+// drawOwnResult draws the form with which the player hands in the attempt.
 func drawOwnResult(b *ui.Builder, parent, key string, m *app.Model) {
 	a, address := m.Challenges.Attempt(), m.Challenges.ResultLink()
 	main := action.CopyResult
@@ -159,7 +163,8 @@ func drawOwnResult(b *ui.Builder, parent, key string, m *app.Model) {
 	b.Text(key, key+".note", "p", cmp.Or(m.Challenges.Mode().Copied, note), "class", "how", "role", "status", "data-testid", "result-state")
 }
 
-// drawNameWarning warns of a result without a name. It does so from the start, since the link can be copied from its field.
+// drawNameWarning asks for a name if the result has none. It doesn't wait for a click on a button, because the player
+// can also copy the link directly from its text field.
 func drawNameWarning(b *ui.Builder, parent string, m *app.Model, isWarned bool) {
 	text := ""
 	switch {
@@ -172,7 +177,8 @@ func drawNameWarning(b *ui.Builder, parent string, m *app.Model, isWarned bool) 
 		"role", "status", "data-testid", "result-warning")
 }
 
-// solvedHeading returns the heading of a solved attempt, and its class. Only a result whose challenge is genuine gets that of a win.
+// solvedHeading returns the heading of a solved attempt, and its CSS class. A handed-in result gets the heading won
+// only if its copy of the challenge is known to be genuine.
 func solvedHeading(s *game.Mode, won say.Text) (text say.Text, class string) {
 	switch r := s.Result; {
 	case r == nil || r.Genuine:
@@ -183,7 +189,8 @@ func solvedHeading(s *game.Mode, won say.Text) (text say.Text, class string) {
 	return "Solves the challenge that came with it", ""
 }
 
-// drawCheckedResult draws how far somebody's result can be trusted.
+// drawCheckedResult draws how far a handed-in result can be trusted: whether its moves could be played, and whether its
+// copy of the challenge is genuine.
 func drawCheckedResult(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	r, c := s.Result, s.Challenge
 	if r.Problem != "" {

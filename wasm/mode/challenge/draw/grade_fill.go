@@ -11,8 +11,9 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawFills draws the menus that put each challenge into a column of the teacher's own file, and the file's status. They come first in the
-// dialog, because a filled file erases no grade, while the import of a new gradebook can.
+// drawFills draws, for each challenge, a menu that chooses the column of the class list for its scores, and then a
+// status line. These come first in the dialog because filling in the class list is the safer choice: it keeps the
+// existing grades, whereas importing a new gradebook can erase them.
 func drawFills(b *ui.Builder, g *grades.Model) {
 	book, fills := g.Table.Gradebook, g.Table.Settings.Fills
 	b.Text("card", "fill.title", "p", "Fill in your own file", "class", "tally", "data-reveal", "yes")

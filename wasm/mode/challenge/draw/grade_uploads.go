@@ -12,10 +12,12 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// studentOptionsMax limits the options in all menus of students together. A large class with a wrong list would have millions.
+// studentOptionsMax limits the total number of options in the menus of students. If a large class is graded with the
+// wrong class list, every upload gets a menu, and there would be millions of options.
 const studentOptionsMax = 10_000
 
-// drawUploads draws the results that need the teacher's attention, each with the menus that give it to students.
+// drawUploads draws the uploads that need the teacher's attention, each with menus for choosing the students who get
+// credit for it.
 func drawUploads(b *ui.Builder, g *grades.Model) {
 	book, picked := g.Table.Gradebook, g.Picked
 	shown, more := uploadsToShow(book, picked)
@@ -46,7 +48,8 @@ func drawUploads(b *ui.Builder, g *grades.Model) {
 	}
 }
 
-// uploadsToShow returns the indexes of the uploads that get menus, and how many more would. Those that count for nobody have priority.
+// uploadsToShow returns the indexes of the uploads that get menus, and the number that were omitted because of
+// studentOptionsMax. Uploads that are credited to nobody, or were matched by hand, have priority.
 func uploadsToShow(book *table.Gradebook, picked string) (shown []int, more int) {
 	var unmatched, doubtful []int
 	for i, u := range book.Uploads {
@@ -72,7 +75,7 @@ func uploadsToShow(book *table.Gradebook, picked string) (shown []int, more int)
 	return shown, more
 }
 
-// drawUpload draws a menu for each student of an upload, and one for a further student.
+// drawUpload draws a menu for each student of an upload, and one more menu for adding a student.
 func drawUpload(b *ui.Builder, book *table.Gradebook, index int) {
 	u, number := &book.Uploads[index], strconv.Itoa(index)
 	who, source := say.Verbatim(u.Who), say.Verbatim(u.Source)

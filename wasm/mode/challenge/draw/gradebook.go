@@ -11,8 +11,9 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawGradesWithClass draws the way to the teacher's own file, and then what they should check before they save it. Until a column is chosen,
-// it offers a new gradebook in place of the cells that change.
+// drawGradesWithClass draws the grading dialog's content once there is a class list: first the menus for filling it in,
+// then what the teacher should check before saving. If a column is chosen, it lists the cells that will change.
+// Otherwise it offers to save a new gradebook.
 func drawGradesWithClass(b *ui.Builder, m *app.Model) {
 	g, book := &m.Grades, m.Grades.Table.Gradebook
 	drawFills(b, g)
@@ -45,7 +46,7 @@ func drawGradebook(b *ui.Builder, book *table.Gradebook) {
 	}
 	b.Add("gradebook.table", "gradebook.body", "tbody")
 	students := book.Students
-	if len(students) > gradeRowsMax { // A gradebook for Canvas has its notes only here.
+	if len(students) > gradeRowsMax { // Keep the rows to check: a CSV for the Canvas LMS lacks their notes.
 		students = slices.DeleteFunc(slices.Clone(students), func(s table.Student) bool { return !s.NeedsLook })
 	}
 	students = students[:min(len(students), gradeRowsMax)]
@@ -64,7 +65,8 @@ func drawGradebook(b *ui.Builder, book *table.Gradebook) {
 	}
 }
 
-// drawImportWarnings draws what an import can overwrite, and returns the key of its box.
+// drawImportWarnings draws a box that warns of what importing the file into the LMS can overwrite. It returns the box's
+// key.
 func drawImportWarnings(b *ui.Builder, title say.Text, warnings []string) string {
 	box := b.Add("card", "gradebook.warnings", "div", "class", "before-import", "role", "note")
 	b.Text(box, box+".title", "strong", title, "data-testid", "gradebook-warning")
@@ -74,7 +76,8 @@ func drawImportWarnings(b *ui.Builder, title say.Text, warnings []string) string
 	return box
 }
 
-// drawUnreadable draws the files that can't be read. They come early, since any number of results may be in them.
+// drawUnreadable lists the files that couldn't be read. The list is near the top of the dialog, because each file may
+// contain many results.
 func drawUnreadable(b *ui.Builder, files []table.Unreadable) {
 	if len(files) == 0 {
 		return

@@ -17,10 +17,11 @@ import (
 // gradeRowsMax is how many rows the dialog shows. Each has eight elements, so many more would make the page slow.
 const gradeRowsMax = 2000
 
-// challengeCodeHelp explains a challenge's code wherever it is shown.
+// challengeCodeHelp is the tooltip for a challenge's code, which is a short fingerprint of the challenge.
 const challengeCodeHelp say.Text = "Copies of a challenge have the same code unless their start, goals, moves, budget or right reason differ"
 
-// GradesDialog draws the table of graded results, the challenges that it is based on, and the ways to add files.
+// GradesDialog draws the grading dialog: the table of results, the challenges that they were checked against, and the
+// buttons for adding files.
 func GradesDialog(b *ui.Builder, m *app.Model) {
 	g := &m.Grades
 	t, hasRows := g.Table, g.Table != nil && len(g.Table.Rows) > 0
@@ -75,7 +76,7 @@ func drawGradeError(b *ui.Builder, m *app.Model) {
 
 func describeProgress(g *grades.Model) string { return say.Fill("Grading … {percent} %", g.Percent) }
 
-// drawGradeInputs draws the ways to add results, challenges and the class list.
+// drawGradeInputs draws the controls for adding results, challenges and the class list.
 func drawGradeInputs(b *ui.Builder, m *app.Model) {
 	g, link := &m.Grades, m.Dialogs.Current.Values[grades.LinkField]
 	t, hasRows := g.Table, g.Table != nil && len(g.Table.Rows) > 0
@@ -97,7 +98,8 @@ func drawGradeInputs(b *ui.Builder, m *app.Model) {
 	drawGradesButton(b, row, action.GradeAgainstLink, "", "Use this link", "")
 }
 
-// drawSaveButton draws a button that keeps its place and the focus while its file is not ready.
+// drawSaveButton draws a button that only looks disabled while its file is not ready, so that it keeps its position and
+// the focus.
 func drawSaveButton(b *ui.Builder, parent string, id action.ID, label say.Text, class string, isReady bool) {
 	b.Text(parent, string(id), "button", label, "type", "button", "class", class, "data-act", string(id), "data-testid", string(id),
 		"aria-disabled", ui.When(!isReady, "true"))
@@ -108,7 +110,8 @@ func drawGradesButton(b *ui.Builder, parent string, id action.ID, arg string, la
 	b.Text(parent, name, "button", label, "type", "button", "class", class, "data-act", string(id), "data-arg", arg, "data-testid", name)
 }
 
-// drawGradedChallenges lists the challenges that were used, and asks about those that were not.
+// drawGradedChallenges lists the challenges that were used for grading, and offers to use the others that were found in
+// the files.
 func drawGradedChallenges(b *ui.Builder, t *table.Answer) {
 	list := b.Add("card", "grades.against", "ul", "class", "against", "aria-label", "Challenges")
 	hasClass := slices.ContainsFunc(t.Notes, func(n table.Note) bool { return n.About == table.AboutClass })
@@ -135,7 +138,7 @@ func drawGradedChallenges(b *ui.Builder, t *table.Answer) {
 	}
 }
 
-// drawGradeSettings draws the menus for what the files leave open.
+// drawGradeSettings draws the menus that override the worker's guesses about columns and the encoding.
 func drawGradeSettings(b *ui.Builder, t *table.Answer) {
 	hasEncoding := slices.ContainsFunc(t.Notes, func(n table.Note) bool { return n.About == table.AboutEncoding })
 	if len(t.Columns) == 0 && !hasEncoding {
@@ -165,7 +168,8 @@ func drawGradeRows(b *ui.Builder, rows []table.Row) {
 	b.Add("card", "grades", "div", "class", "grades", "role", "region", "aria-label", "Results", "tabindex", "0")
 	b.Add("grades", "grades.table", "table")
 	b.Add(b.Add("grades.table", "grades.head", "thead"), "grades.headings", "tr")
-	// The column who already shows the address, and an id matters only if a result has one.
+	// Omit the email column, because the "who" column already shows the address. Show the id column only if a result
+	// has an id.
 	shown := slices.Index(table.Headings[:], "id")
 	if slices.ContainsFunc(rows, func(r table.Row) bool { return r.ID != "" }) {
 		shown++
@@ -192,7 +196,8 @@ func drawGradeRows(b *ui.Builder, rows []table.Row) {
 	}
 }
 
-// drawGradesNavigation draws the buttons that lead from an opened result to the table that it came from.
+// drawGradesNavigation draws the buttons that go from an open result back to the grading dialog, or on to the next
+// result.
 func drawGradesNavigation(b *ui.Builder, parent string, m *app.Model) {
 	if m.Grades.Table == nil {
 		return

@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawHead draws the top of the column: the number of moves, and the button that opens them.
+// drawHead draws the top of the column: the title, the move counter, and the button that expands the moves made so far.
 func drawHead(b *ui.Builder, m *app.Model, s *game.Mode) {
 	head := b.Add(ui.RootChallengeHead, "challenge.head", "div", "class", "lines")
 	drawTitleLine(b, head, m, s)
@@ -38,7 +38,8 @@ func drawHead(b *ui.Builder, m *app.Model, s *game.Mode) {
 	b.Text(row, "challenge.count", "span", made, "class", "count", "data-testid", "challenge-count")
 }
 
-// drawTitleLine draws the first line of the column. It shows only for a result, and where the page has no header.
+// drawTitleLine draws the first line of the column. The style sheet shows it only for a result, or if the page has no
+// header.
 func drawTitleLine(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	row := b.Add(parent, "challenge.where", "p", "class", "where"+ui.When(s.Result != nil, " of-result"))
 	title := ui.Either(s.Result != nil, describeKind(m, s), cmp.Or(s.Challenge.Title, describeKind(m, s)))
@@ -59,10 +60,11 @@ func drawTitleLine(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 		"data-act", string(action.ToggleChallengeTools), "aria-pressed", strconv.FormatBool(m.Appearance.Tools))
 }
 
-// isTaskFoldable reports whether the title opens and closes the task. A phone needs its room after the first move.
+// isTaskFoldable reports whether the task can be collapsed and expanded by clicking the title. That saves room on a
+// narrow screen after the first move.
 func isTaskFoldable(m *app.Model, s *game.Mode) bool {
 	return m.Window.Narrow && s.IsOwn() && s.Shown().Count > 0
 }
 
-// isTaskFolded reports whether only the goals are left of the task.
+// isTaskFolded reports whether the task's text is collapsed, so that only the goals are visible.
 func isTaskFolded(m *app.Model, s *game.Mode) bool { return isTaskFoldable(m, s) && !s.ShowsTask }

@@ -24,7 +24,7 @@ func drawVerdict(b *ui.Builder, parent string, s *game.Mode) {
 	b.Text(heading, heading+".text", "span", text)
 }
 
-// describeVerdict returns the text and the class of that heading.
+// describeVerdict returns the text and the CSS class of drawVerdict's heading.
 func describeVerdict(s *game.Mode) (text say.Text, class string) {
 	a := s.Shown()
 	switch verdict := a.Verdict(); {
@@ -48,7 +48,7 @@ func describeVerdict(s *game.Mode) (text say.Text, class string) {
 	return s.Instruction(), ""
 }
 
-// drawAnnouncement has screen readers announce what the shown move did.
+// drawAnnouncement draws hidden text that makes screen readers announce what the shown move did.
 func drawAnnouncement(b *ui.Builder, parent string, s *game.Mode) {
 	at := s.Shown().Count
 	news := b.Add(b.Add(parent, "challenge.news", "div", "class", "aside"), "challenge.news.region", "div", "class", "outcome", "data-speak", "parts")
@@ -83,7 +83,7 @@ func drawMadeMove(b *ui.Builder, list string, m *app.Model, s *game.Mode, step g
 	case step.Count > at || losing > 0 && step.Count > losing:
 		class = "later"
 	}
-	// At the end of an attempt, the verdict stays in view instead.
+	// Scroll the current move into view, except at the end of an attempt, where the verdict should stay visible.
 	isAtEnd := hasWon(s) || s.IsDeadEnd() || s.Result != nil && at == len(s.Steps())-1
 	isInView := step.Count == max(at, 1) && !isAtEnd
 	item := b.Add(list, "challenge.made."+n, "li", "class", class,
@@ -108,7 +108,8 @@ func drawMadeMove(b *ui.Builder, list string, m *app.Model, s *game.Mode, step g
 	}
 }
 
-// drawExplanation draws the sentences about the shown move. isStop says that a rule makes its first difference in it.
+// drawExplanation draws the sentences about the shown move. ruleIntervenes means that this is the first move of a
+// replay that goes differently with the rules on.
 func drawExplanation(b *ui.Builder, parent string, s *game.Mode, ruleIntervenes bool) {
 	earlier, news := say.Sentences(s.Summary.Earlier...), say.Sentences(s.Summary.News...)
 	lead, text := "", say.Sentences(earlier, s.Summary.Sentence, news)

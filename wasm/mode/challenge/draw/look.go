@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// Look returns what a challenge shows: the stage and the logs, surrounded by its own parts.
+// Look returns the look of the challenge mode: the stage and the logs, surrounded by the challenge's own controls.
 func Look(m *app.Model) ui.Look {
 	s, look := m.Challenges.Mode(), ui.UsualLook(m)
 	look.Parts = ui.PartMenus | ui.PartSafety | ui.PartStage | ui.PartLogs | ui.PartReference | ui.PartCard
@@ -43,7 +43,8 @@ func Look(m *app.Model) ui.Look {
 	return look
 }
 
-// describeViolations names what is violated, because that is the point of a challenge. It returns "" if nothing is.
+// describeViolations names the violated safety properties for the header, since violating one is often a challenge's
+// goal. It returns "" if there is no violation.
 func describeViolations(m *app.Model) say.Text {
 	names, voter := violatedNames(m), doubleVoter(m)
 	switch {

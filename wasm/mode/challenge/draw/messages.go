@@ -18,8 +18,9 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// Time stands still in a challenge, so a message's place can't say when it arrives. Each message is parked at a place of its own,
-// on an arrow of its own if it has to leave its link's lane. The oldest of a link is the nearest to the receiver.
+// Time stands still in a challenge, so a message's position can't show when it will arrive. Instead, each message is
+// parked at a free position, on an arrow from its sender to its receiver. If the link's lane (the straight line on
+// which messages normally fly) is full, the arrow bends. The oldest message on a link is nearest to the receiver.
 
 // parked is a message on the stage of a challenge.
 type parked struct {
@@ -28,23 +29,23 @@ type parked struct {
 	isDot   bool
 	isFaded bool // its receiver is down
 	at      stage.Pixel
-	target  stage.Box // where a click or a tap reaches it; it overlaps no other, unless the stage is full
+	target  stage.Box // the clickable area; targets overlap only if the stage is full
 }
 
 const (
-	// touchSize and pointerSize are the heights of a target that suits a finger, and of the smallest one.
+	// touchSize is the preferred height of a pill's target, which suits a finger. pointerSize is the fallback.
 	touchSize, pointerSize = 44, 28
 	// dotSize is the size of the smallest target, that of a dot.
 	dotSize = 24
 	// parkedMax limits the messages on the stage. The list of possible moves has the others.
 	parkedMax = 60
-	// parkedPillsMax limits the messages that show their words. The older ones are dots.
+	// parkedPillsMax limits the messages that are drawn as pills with a label. Older messages are drawn as dots.
 	parkedPillsMax = 18
-	// parkedCargoMax is the number of messages up to which they may carry their entries.
+	// parkedCargoMax is the number of messages above which pills don't show their cargo (an entry or a snapshot).
 	parkedCargoMax = 4
 )
 
-// parkMessages finds a place for each message of a frame.
+// parkMessages finds a position on the stage for the messages of a frame.
 func parkMessages(l *stagedraw.Layout, m *app.Model, f *view.Frame) (list []parked) {
 	messages := f.Messages[:min(len(f.Messages), parkedMax)]
 	if l.HasRows() {
@@ -111,7 +112,7 @@ func parkInRows(l *stagedraw.Layout, f *view.Frame, messages []view.Message) (li
 		shape := p.pill
 		at, fits := l.RowPlace(to, shape, placed[to], counts[to])
 		p.isDot = !fits
-		if p.isDot && counts[to] <= 2 { // So few dots may have room for a finger's target.
+		if p.isDot && counts[to] <= 2 { // One or two dots may have room for finger-sized targets.
 			shape = stagedraw.Pill{Width: touchSize, Height: dotSize}
 			at, fits = l.RowPlace(to, shape, placed[to], counts[to])
 		}
@@ -124,8 +125,10 @@ func parkInRows(l *stagedraw.Layout, f *view.Frame, messages []view.Message) (li
 	return list
 }
 
-// park moves a message to the free place that is nearest to a fraction of its link, and reports whether there is one. Its target gets
-// the given height. It leaves the lane by at most detours steps, and keeps to the right if there is opposite traffic.
+// park moves p to the free position nearest to the wanted one, and reports whether it found any. wanted is a fraction
+// of the way from the sender to the receiver, and height is the height of p's target. The position can be up to detours
+// steps to either side of the lane. opposite means that messages also travel in the other direction; park then prefers
+// the right side.
 func park(
 	l *stagedraw.Layout,
 	p *parked,
@@ -165,7 +168,7 @@ func park(
 	return found
 }
 
-// arrow returns the path of an arrow from a message's sender through its place to its receiver.
+// arrow returns the SVG path of an arrow from a message's sender, through the parked message, to its receiver.
 func arrow(l *stagedraw.Layout, p *parked) string {
 	if l.HasRows() {
 		return l.RowArrow(p.message, p.at)
@@ -181,8 +184,8 @@ func arrow(l *stagedraw.Layout, p *parked) string {
 	return ui.PathThrough(tail) + curve(before, p.at) + curve(after, tip) + stagedraw.ArrowHead(tip, after.Direction(tip))
 }
 
-// drawParkedMessages draws the messages of a challenge. One that the last move took away stays for the style sheet, which lets it fly
-// to its receiver or fade, and a new one flies in from its sender.
+// drawParkedMessages draws the messages of a challenge. It also draws those that the last move removed, so that the
+// style sheet can animate them: they fly to their receiver or fade out. A new message flies in from its sender.
 func drawParkedMessages(page *ui.Builder, m *app.Model) {
 	b, s := boardOf(page, m), m.Challenges.Mode()
 	l := &b.Layout
@@ -268,7 +271,7 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 		b.RoundedBox(shape, key+".target", "target", target, 8)
 		stagedraw.PlainMessage(b.Canvas, shape, p.pill, v.Snapshot, isMarked)
 		if letter != "" {
-			var corner stage.Pixel // A dot's letter takes its place.
+			var corner stage.Pixel // On a dot, the letter is centred and covers the dot.
 			if !p.isDot || isMarked {
 				corner = stage.Pixel{X: max(-p.pill.Width/2, letterRadius-at.X), Y: -p.pill.Height/2 - 3}
 			}

@@ -16,7 +16,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawTick draws the mark of a goal: "won", "holds", "lost", or "" for one that is still open.
+// drawTick draws a status icon, such as a goal's. state is "won", "holds", "lost", or "" if it is still undecided.
 func drawTick(b *ui.Builder, parent, key, state string) {
 	b.Add(parent, key, "span", "class", strings.TrimSpace("tick "+state))
 	if state != "" {
@@ -24,8 +24,8 @@ func drawTick(b *ui.Builder, parent, key, state string) {
 	}
 }
 
-// drawGoals draws each goal with its mark, and the move that reached or broke it. Goals count in their order, so open ones
-// have numbers.
+// drawGoals draws each goal with its status, and the move that reached or broke it. Goals must be reached in order, so
+// the remaining ones are numbered.
 func drawGoals(b *ui.Builder, parent string, s *game.Mode) {
 	a := s.Shown()
 	list := b.Add(parent, "challenge.goals", "ul", "class", "wants")
@@ -54,7 +54,7 @@ func drawGoals(b *ui.Builder, parent string, s *game.Mode) {
 		}
 		text := b.Add(key, key+".what", "span", "class", "what")
 		b.Text(text, key+".text", "span", ui.Spaced(g.Text))
-		if s.Result != nil && !s.Result.Genuine { // Its words may say anything.
+		if s.Result != nil && !s.Result.Genuine { // The goal's text may have been faked, so show the real condition.
 			b.Text(text, key+".condition", "code", g.Condition.String()+" ")
 		}
 		b.Text(key, key+".note", "span", note, "class", ui.Either(state == "lost", "note", "aside"))
@@ -78,8 +78,8 @@ func drawFaults(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	}
 }
 
-// violatedNames returns the names of the violated safety properties, those of the Raft paper first. It leaves out Monotonic Term
-// after a second vote, since that name suggests that a term went back.
+// violatedNames returns the names of the violated safety properties, those of the Raft paper first. If a node has voted
+// twice, it omits Monotonic Term, because that name would wrongly suggest that a term decreased.
 func violatedNames(m *app.Model) (names []string) {
 	for _, p := range m.Session.Checks().Properties() {
 		if p == check.MonotonicTerm && doubleVoter(m) != 0 {
@@ -110,7 +110,8 @@ func drawViolations(b *ui.Builder, parent string, m *app.Model) {
 	}
 }
 
-// drawLead draws a paragraph that begins in bold. pairs are further attributes.
+// drawLead draws a paragraph that consists of lead in bold, followed by rest. pairs holds the names and values of
+// additional attributes.
 func drawLead(b *ui.Builder, parent, key, class, testID string, lead, rest say.Text, pairs ...string) {
 	b.Add(parent, key, "p", append(pairs, "class", class, "data-testid", testID)...)
 	if lead != "" {

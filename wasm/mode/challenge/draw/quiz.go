@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawQuiz draws a challenge in which the player is a node, apart from its task: a case and its questions, or the score.
+// drawQuiz draws a quiz, apart from its task. It shows either a case with its questions, or the final score.
 func drawQuiz(b *ui.Builder, m *app.Model, s *game.Mode) {
 	c, answers := s.Case()
 	b.AddGroup("quiz.left", nil, func() {
@@ -25,7 +25,7 @@ func drawQuiz(b *ui.Builder, m *app.Model, s *game.Mode) {
 	})
 	b.AddGroup("quiz.right", nil, func() {
 		right := b.Add(ui.RootChallengePanel, "quiz.right", "div", "class", "quiz-side")
-		// The region stays from round to round, so that screen readers announce the marks when they appear in it.
+		// This element is kept between rounds, because screen readers only announce changes in an existing live region.
 		b.Text(right, "quiz.status", "p", describeAnswers(c, answers), "class", "aside", "data-speak", "parts", "data-testid", "quiz-status")
 		if c != nil {
 			drawQuizRound(b, right, m, s, c, answers)
@@ -36,7 +36,7 @@ func drawQuiz(b *ui.Builder, m *app.Model, s *game.Mode) {
 	drawQuizRounds(b, s)
 }
 
-// quizTask returns the heading of a quiz, and who the player is in it.
+// quizTask returns the heading of a quiz, and a phrase that says which node the player is.
 func quizTask(s *game.Mode) (task, who string) {
 	c, _ := s.Case()
 	if c == nil {
@@ -79,7 +79,8 @@ func drawQuizRound(b *ui.Builder, parent string, m *app.Model, s *game.Mode, c *
 	}
 }
 
-// drawQuizQuestion draws a question with its choices, of which chosen is pressed. Once marked, it also has its reason.
+// drawQuizQuestion draws a question with a button for each choice. chosen is the index of the selected choice, or -1.
+// If marked is set, the player has answered, so it also shows the right answer and the explanation.
 func drawQuizQuestion(b *ui.Builder, parent string, index int, q challenge.Question, chosen int, marked bool) {
 	n, right := strconv.Itoa(index+1), chosen == q.Right
 	key := b.Add(parent, "quiz.question."+n, "div", "class", "quiz-question", "role", "group", "aria-label", q.Text, "data-testid", "quiz-question")
@@ -105,7 +106,7 @@ func drawQuizQuestion(b *ui.Builder, parent string, index int, q challenge.Quest
 	}
 }
 
-// drawQuizMark draws the number of a question or a round, or whether it was right.
+// drawQuizMark draws the number of a question or a round. Once that is marked, it draws a tick or a cross instead.
 func drawQuizMark(b *ui.Builder, parent, number string, marked, right bool) {
 	if marked {
 		drawTick(b, parent, parent+".mark", ui.Either(right, "won", "lost"))
@@ -114,7 +115,7 @@ func drawQuizMark(b *ui.Builder, parent, number string, marked, right bool) {
 	}
 }
 
-// drawQuizRecap draws what each round was about, with the rule of the first question that the player got wrong.
+// drawQuizRecap lists the answered rounds, each with the explanation of the first question that the player got wrong.
 func drawQuizRecap(b *ui.Builder, parent string, s *game.Mode) {
 	list := b.Add(parent, "quiz.recap", "ul", "class", "quiz-recap", "aria-label", "The messages")
 	for i, a := range s.Answered() {
@@ -178,7 +179,8 @@ func drawQuizScore(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	}
 }
 
-// drawQuizRounds draws the footer: a mark for each round. Those that the player has reached lead to their round.
+// drawQuizRounds draws the footer, which has an icon for each round. Clicking one that the player has reached shows
+// that round.
 func drawQuizRounds(b *ui.Builder, s *game.Mode) {
 	answered, rounds, at := s.Answered(), s.Challenge.Quiz.Rounds, s.Quiz.Round
 	if c, _ := s.Case(); at == 0 && c != nil {

@@ -14,13 +14,14 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// quizPicture draws a case of a quiz as rows with one slot for each index, so that the message lies over the log.
+// quizPicture draws a case of a quiz as a grid. Each row has a slot for each log index, so that the message's entries
+// line up above the receiver's log.
 type quizPicture struct {
 	*ui.Builder
 	*challenge.Case
 	marked  bool // the player has answered, so the picture may give the answers away
 	columns int
-	count   int // of elements, for their keys
+	count   int // the number of elements so far, which makes their keys unique
 }
 
 const quizPictureKey = "quiz.picture"
@@ -56,7 +57,8 @@ func (p *quizPicture) put(parent, class string, text say.Text) string {
 	return p.Text(parent, parent+"."+strconv.Itoa(p.count), "div", text, "class", class)
 }
 
-// row adds a row, and returns its label and its slots by index. The label also stands in for index 0.
+// row adds a row, and returns the keys of its label and its slots. slots[i] is for log index i, and slots[0] is the
+// label.
 func (p *quizPicture) row(class string, title say.Text) (label string, slots []string) {
 	return p.rowIn(quizPictureKey, class, title)
 }
@@ -146,7 +148,8 @@ func (p *quizPicture) drawComparisons() {
 	}
 }
 
-// drawConnector leads the line from the message's last entry along the row to the receiver's last entry, if that is at another index.
+// drawConnector draws a horizontal line between the last index of the candidate's log (from) and that of the receiver's
+// log (to), unless they are equal.
 func (p *quizPicture) drawConnector(slots []string, from, to int) {
 	first, last := min(from, to), max(from, to)
 	for i := max(first, 1); i <= last && from != to; i++ {
@@ -180,7 +183,7 @@ func (p *quizPicture) describeVote(r *challenge.Receiver) say.Text {
 	return ui.Either(uint64(r.Vote) == p.Message.GetTo(), "voted for yourself", say.Fill("voted for {node}", r.Vote))
 }
 
-// drawMatches draws a bar for each follower, as long as its match index.
+// drawMatches draws a bar for each follower, whose length is the follower's match index.
 func (p *quizPicture) drawMatches() {
 	all := p.put(quizPictureKey, "matches "+ui.TermClass(p.Before.Term), "")
 	for i, match := range p.Before.Match {

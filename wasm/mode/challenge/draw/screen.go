@@ -25,7 +25,7 @@ func drawChallenge(b *ui.Builder, m *app.Model) {
 	}
 }
 
-// describeKind returns a challenge's number in the course, or whose result it is.
+// describeKind returns a heading such as "Challenge 3 of 12" or "Result of Ada".
 func describeKind(m *app.Model, s *game.Mode) say.Text {
 	switch listed := m.Course.Challenge(m.Challenges.Source().Name); {
 	case s.Result != nil:
@@ -38,7 +38,7 @@ func describeKind(m *app.Model, s *game.Mode) say.Text {
 
 // drawQuizTask draws a quiz's number, chapter and task.
 func drawQuizTask(b *ui.Builder, m *app.Model, s *game.Mode) {
-	key := "task." + strconv.Itoa(m.Session.Generation) // Another challenge is another page.
+	key := "task." + strconv.Itoa(m.Session.Generation) // Each challenge gets a new element; see data-page.
 	b.AddGroup(key, nil, func() {
 		b.Add(ui.RootTask, key, "div", "data-page", ui.When(s.Follows, "yes"), "data-testid", "challenge")
 		head := b.Add(key, key+".head", "p", "class", "head")
@@ -63,18 +63,20 @@ func drawQuizTask(b *ui.Builder, m *app.Model, s *game.Mode) {
 	})
 }
 
-// taskLengthLong is the length above which the task of a quiz gets smaller type.
+// taskLengthLong is the length above which the task of a quiz gets a smaller font.
 const taskLengthLong = 80
 
 // iconUndo is an SVG path in a 16 by 16 view box, like IconArrow.
 const iconUndo = "M6 2 2.5 5.5 6 9 M3 5.5h7a4 4 0 0 1 0 8H7"
 
-// focusAt returns the value of data-focus for a place in a challenge.
+// focusAt returns the value of the data-focus attribute for the element at place. The value changes whenever the mode
+// asks to focus that element.
 func focusAt(s *game.Mode, place game.FocusPlace) string {
 	return ui.When(s.Focus.Place == place, strconv.Itoa(s.Focus.Count))
 }
 
-// drawChallengeKeys adds the keys of game.Mode to the help's list, and then those of the actions that are possible.
+// drawChallengeKeys fills the help's list of keyboard shortcuts: first the keys of game.Mode, then those of the enabled
+// actions.
 func drawChallengeKeys(b *ui.Builder, m *app.Model, list string) {
 	for _, row := range []struct {
 		key  string

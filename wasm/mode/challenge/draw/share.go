@@ -9,7 +9,8 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawChallengeShareDialog draws the dialog Share in a challenge, with the player's result before or after the challenge's link.
+// drawChallengeShareDialog draws the Share dialog of a challenge, with the player's result before or after the
+// challenge's link.
 func drawChallengeShareDialog(b *ui.Builder, m *app.Model) {
 	b.AddGroup("card", nil, func() {
 		drawChallengeShareHeader(b, m)
@@ -30,13 +31,14 @@ func drawChallengeShareDialog(b *ui.Builder, m *app.Model) {
 	})
 }
 
-// sharesResult reports whether the dialog Share puts the player's result first: once there is a move, unless the player is the author.
+// sharesResult reports whether the Share dialog puts the player's result first. It does once the player has moved,
+// unless the player is the challenge's author.
 func sharesResult(m *app.Model) bool {
 	hasResult := ui.IsEnabled(m, action.SaveResult) && m.Challenges.Attempt().Count > 0
 	return hasResult && !m.Author.PlaysDraft() && !m.Challenges.HasPrivateText()
 }
 
-// drawChallengeShareHeader begins the dialog Share in a challenge.
+// drawChallengeShareHeader draws the Share dialog's title, and the player's result if that comes first.
 func drawChallengeShareHeader(b *ui.Builder, m *app.Model) {
 	switch {
 	case sharesResult(m):

@@ -15,7 +15,7 @@ type board struct {
 	parked []parked // the messages on the stage
 }
 
-// boardOf returns the board of the current picture.
+// boardOf returns the board of the current picture, which all layers of the stage share.
 func boardOf(b *ui.Builder, m *app.Model) *board {
 	return ui.Shared(b, func() *board {
 		c := stagedraw.CanvasOf(b, m)
@@ -32,7 +32,7 @@ func drawChallengeOverlay(page *ui.Builder, m *app.Model) {
 	drawNodeLetters(b, m)
 }
 
-// drawCelebration draws sparks that fly from each running node, and a ring that stays around it.
+// drawCelebration draws sparks that fly from each running node, and a circle that stays around the node.
 func drawCelebration(b *board, m *app.Model) {
 	const sparks = 16
 	b.AddGroup("celebration", nil, func() {

@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawTools draws the bar below the picture, with what a player needs less often.
+// drawTools draws the toolbar below the picture, which has the buttons that a player needs less often.
 func drawTools(b *ui.Builder, m *app.Model, s *game.Mode) {
 	b.AddGroup("challenge.tools", nil, func() {
 		row := b.Add(ui.RootChallengeBar, "challenge.tools", "div", "class", "buttons")
@@ -23,14 +23,14 @@ func drawTools(b *ui.Builder, m *app.Model, s *game.Mode) {
 		if hasWon(s) && s.SawRules && ui.IsEnabled(m, action.ReplayWithRules) {
 			b.ActionButton(row, m, action.ReplayWithRules, replayLabel(m))
 		}
-		if s.IsOwn() && !hasWon(s) { // After a win, the column has it.
+		if s.IsOwn() && !hasWon(s) { // After a win, this button is in the column.
 			drawHandIn(b, row, m, s, "")
 		}
 		b.ActionButton(row, m, action.LeaveChallenge, "")
 	})
 }
 
-// drawPanelToggles draws the buttons that open and close Figure 2 and the source.
+// drawPanelToggles draws the buttons that open and close two panels: Figure 2 of the Raft paper, and the source code.
 func drawPanelToggles(b *ui.Builder, parent string, m *app.Model) {
 	isOpen := m.Panels.Tab == panels.TabReference
 	b.Text(parent, parent+".reference", "button", "Figure 2", "type", "button", "title", "The state and the rules of Raft",
@@ -42,7 +42,8 @@ func drawPanelToggles(b *ui.Builder, parent string, m *app.Model) {
 	}
 }
 
-// showsTools reports whether the bar is drawn. An open panel needs it for the button that closes the panel.
+// showsTools reports whether the toolbar is drawn. It always is while a panel is open, because it has the button that
+// closes the panel.
 func showsTools(m *app.Model) bool {
 	return m.Appearance.Tools || m.Panels.Tab == panels.TabReference || m.Source.IsOpen()
 }
