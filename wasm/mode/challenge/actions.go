@@ -6,7 +6,7 @@ import (
 	"glassraft/wasm/picture/panels"
 )
 
-// Actions returns the actions of the challenge's screen. Mode.Key has their keys.
+// Actions returns the actions of the challenge's screen. Their keyboard shortcuts are in Mode.Key.
 func (m *Model) Actions() []action.Action {
 	isOwn := func() bool { return m.IsOpen() && m.Mode().IsOwn() }
 	isUnsolved := func() bool { return isOwn() && m.Attempt().Verdict() != challenge.Solved }

@@ -7,7 +7,8 @@ import (
 	"glassraft/wasm/picture/card"
 )
 
-// CardScope implements card.Scoper: the stops and the card are about the move that is shown. A quiz asks for what a card would tell.
+// CardScope implements card.Scoper. It limits the stops and the card to the shown move. A quiz has no card, because the
+// card would reveal the answers.
 func (s *Mode) CardScope() card.Scope {
 	l := s.shown()
 	if s.Challenge.Quiz != nil || l.at == 0 {
@@ -16,7 +17,8 @@ func (s *Mode) CardScope() card.Scope {
 	return card.Scope{Kind: card.OfMove, From: l.steps[l.at-1].event, To: l.steps[l.at].event, WithLogs: s.Topics.Logs}
 }
 
-// LogEndSince returns the number of the shown move since which a node's log ends as it does, or 0 if it has from the start.
+// LogEndSince returns the number of the latest move, up to the shown one, that changed a node's last log entry. It
+// returns 0 if no move did.
 func (s *Mode) LogEndSince(id core.NodeID) int {
 	l := s.shown()
 	for _, step := range slices.Backward(l.steps[:l.at+1]) {
@@ -27,7 +29,7 @@ func (s *Mode) LogEndSince(id core.NodeID) int {
 	return 0
 }
 
-// newLogEnds returns the nodes whose last entry is another one after some events.
+// newLogEnds returns the nodes whose last log entry is different after the events.
 func newLogEnds(events []recordedEvent) (nodes []core.NodeID) {
 	if len(events) == 0 {
 		return nil

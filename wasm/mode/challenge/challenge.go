@@ -13,13 +13,13 @@ import (
 	"glassraft/wasm/picture/panels"
 )
 
-// Model opens challenges, and makes the moves in the open one. The state of that one is in the session's Mode.
+// Model opens challenges and plays moves. The state of the open challenge is in [Mode], which the session holds.
 type Model struct {
 	Player string // the name that the player gives in a result
 
-	quizzesStarted uint64                  // how many the player has begun since the page loaded; it keeps their seeds apart
-	recentAttempts []*session.SavedAttempt // the attempts that the player has left since the page loaded, newest first
-	deadEnd        deadEnd                 // of the player's moves in the open challenge
+	quizzesStarted uint64                  // since the page loaded; gives each quiz a different seed
+	recentAttempts []*session.SavedAttempt // attempts closed since the page loaded, newest first
+	deadEnd        deadEnd                 // the search for the losing move in the open challenge
 
 	session    *session.Model
 	course     *course.Model
@@ -50,7 +50,7 @@ func New(
 	}
 }
 
-// Source is a challenge or a result as a script.
+// Source is the script of a challenge or a result.
 type Source struct {
 	Text string
 	Name string // the challenge's name in the course; "" if it is not part of the course
@@ -65,7 +65,7 @@ func (m *Model) Mode() *Mode {
 // IsOpen reports whether the page shows a challenge.
 func (m *Model) IsOpen() bool { return m.Mode() != nil }
 
-// Attempt returns the player's attempt, also during a replay of other moves. It returns nil if no challenge is open.
+// Attempt returns the player's attempt, even while a replay is shown. It returns nil if no challenge is open.
 func (m *Model) Attempt() *challenge.Attempt {
 	if s := m.Mode(); s != nil {
 		return s.own.attempt()

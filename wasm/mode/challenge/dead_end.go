@@ -8,20 +8,20 @@ import (
 	"glassraft/wasm/app/browser"
 )
 
-// deadEnd is what the page knows about the dead end to which the player's moves lead. A search that is still running,
-// one that has given up and an impossible challenge all look the same, so that none of them gives anything away.
+// deadEnd is the state of the worker's search for the losing move. The player can't tell whether the search is still
+// running, has given up, or has found the challenge impossible, because that would reveal whether there is a solution.
 type deadEnd struct {
-	result        string // the challenge with the player's first moves, as the worker got it last; "" if it has got none
-	moves         int    // the number of those moves
+	result        string // the script last sent to the worker: the challenge and the moves so far; "" if none
+	moves         int    // the number of moves in result
 	isPending     bool   // the worker has not answered yet
 	losingMove    int    // the move after which the goals were out of reach; 0 if that is not known
-	isReached     bool   // the player has come to the dead end; until then, the page keeps losingMove to itself
-	workerMissing bool   // the worker's program is missing, and only the player can have it downloaded
+	isReached     bool   // the player has reached the dead end; until then, losingMove is hidden
+	workerMissing bool   // the worker's program isn't downloaded, and will be only if the player asks
 }
 
-// headStartMoves is the number of moves before the end of the budget at which the search begins. Proving that an early
-// move lost takes many seconds, and players don't wait that long at a dead end. With so few moves left, the search ends
-// quickly if the goals are still in reach.
+// headStartMoves is how many moves are left in the budget when the search starts. It starts before the dead end because
+// proving that an early move lost takes many seconds, and players don't wait that long. With so few moves left, the
+// search ends quickly if the goals are still reachable.
 const headStartMoves = 4
 
 // IsDeadEnd reports whether the page shows the player's own moves at a point where they can't go on.
@@ -38,11 +38,13 @@ func (s *Mode) LosingMove() int {
 	return s.challenges.deadEnd.losingMove
 }
 
-// OffersSearch reports whether the player has to ask for the search for the losing move.
+// OffersSearch reports whether to show a button that starts the search for the losing move, because the search couldn't
+// run automatically.
 func (s *Mode) OffersSearch() bool { return s.IsDeadEnd() && s.challenges.deadEnd.workerMissing }
 
-// searchDeadEnd asks the worker for the losing move, if the player is at a dead end or near the end of the budget. A
-// search for fewer of the same moves goes on instead: if it finds a losing move, that is also the one of all moves.
+// searchDeadEnd asks the worker for the losing move, if the player is at a dead end or near the end of the budget. It
+// doesn't interrupt a running search of a prefix of the moves, because a losing move in the prefix is also the losing
+// move of the whole sequence.
 func (m *Model) searchDeadEnd() {
 	s, d := m.Mode(), &m.deadEnd
 	a, budget := s.Shown(), s.Challenge.Budget
@@ -66,7 +68,8 @@ func (m *Model) startSearch(isAsked bool) {
 	m.window.Send(browser.FindLosingMove{Result: d.result, IsAsked: isAsked})
 }
 
-// reviseDeadEnd keeps what still holds when the player makes a new move after a number of the old ones.
+// reviseDeadEnd is called when the player makes a new move. kept is the number of earlier moves that remain. The search
+// is reset if its outcome depends on a move that was discarded.
 func (m *Model) reviseDeadEnd(kept int) {
 	m.deadEnd.isReached = false
 	if cmp.Or(m.deadEnd.losingMove, m.deadEnd.moves) > kept {
@@ -74,7 +77,7 @@ func (m *Model) reviseDeadEnd(kept int) {
 	}
 }
 
-// forgetDeadEnd drops what is known about the player's moves, and stops the worker if it is still searching.
+// forgetDeadEnd resets the search, and stops the worker if it is still searching.
 func (m *Model) forgetDeadEnd() {
 	if m.deadEnd.result != "" {
 		m.window.Send(browser.FindLosingMove{})
@@ -82,7 +85,8 @@ func (m *Model) forgetDeadEnd() {
 	m.deadEnd = deadEnd{}
 }
 
-// OnLosingMove takes the worker's answer about a result. It ignores one about other moves or another challenge.
+// OnLosingMove handles the worker's answer. result is the script that was searched; an answer to an outdated request is
+// ignored.
 func (m *Model) OnLosingMove(result string, move int, workerMissing bool) {
 	if result != m.deadEnd.result || !m.IsOpen() {
 		return

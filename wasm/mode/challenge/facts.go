@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/narration"
 )
 
-// addState adds how a move has changed a node, apart from its log.
+// addState adds a fact for the most important change in a node's state, apart from its log.
 func (o *outcome) addState(was, now *view.Node) {
 	id, isNew := now.ID, was.Role != now.Role || was.Term != now.Term
 	switch {
@@ -69,14 +69,15 @@ func nameEntries(entries []view.Entry) any {
 	return say.Verbatim(entries[0].Words())
 }
 
-// addDecision adds what a node has decided, in the words of its card.
+// addDecision adds a fact for a node's decision, worded as on the decision's card.
 func (o *outcome) addDecision(d *view.Decision) {
 	if w, isListed := o.weigh(d); isListed {
 		o.addForNode(d.Node, w, narration.PhraseOf(d))
 	}
 }
 
-// weigh returns the weight of a decision; false if the node's new state or log tells it better.
+// weigh returns the weight of a decision. isListed is false if the decision should be omitted, because another fact,
+// such as the change in the node's state or log, describes it better.
 func (o *outcome) weigh(d *view.Decision) (w weight, isListed bool) {
 	agrees := d.Outcome == view.Passed
 	if d.Ignored || d.Decider().Kind == view.CheckTerm && !agrees {
@@ -110,7 +111,7 @@ func (o *outcome) weigh(d *view.Decision) (w weight, isListed bool) {
 	return weightMinor, !agrees
 }
 
-// addEffect adds what neither the state of the nodes nor a decision tells.
+// addEffect adds a fact for an effect that neither the nodes' state nor a decision shows.
 func (o *outcome) addEffect(fx core.Effect) {
 	switch fx := fx.(type) {
 	case core.RequestDone:

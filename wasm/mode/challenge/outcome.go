@@ -9,21 +9,21 @@ import (
 	"glassraft/wasm/narration"
 )
 
-// weight says how much a fact tells about a move.
+// weight is the importance of a fact for describing a move.
 type weight uint8
 
 const (
-	weightRoutine weight = iota // it is told only if nothing else happened
-	weightMinor                 // it is told only if nothing of a greater weight happened
+	weightRoutine weight = iota // shown only if nothing else happened
+	weightMinor                 // shown only if nothing more important happened
 	weightUsual
 	weightNotable
 	weightDecisive
 )
 
-// factsMax limits the facts that are told about one move, so that they fit a line or two.
+// factsMax is the maximum number of facts shown for one move, so that they fit in a line or two.
 const factsMax = 2
 
-// fact is something that happened in a move. Nodes that did the same share one fact.
+// fact is something that happened in a move. Nodes that did the same thing share one fact.
 type fact struct {
 	weight weight
 	phrase *narration.Phrase
@@ -33,7 +33,7 @@ type fact struct {
 // outcome collects the facts of a move, roughly in the order of cause and effect.
 type outcome struct {
 	facts    []fact
-	withLogs bool // the picture has the logs
+	withLogs bool // the picture shows the nodes' logs
 }
 
 // describeOutcome says in a few words what the events of a move did. It returns "" if there are none.
@@ -61,11 +61,11 @@ func describeOutcome(events []recordedEvent, withLogs bool) say.Text {
 	return o.String()
 }
 
-// String returns the weightiest facts, in their order.
+// String describes the most important facts, in the order in which they were added.
 func (o *outcome) String() string {
 	order := make([]int, len(o.facts))
 	for i := range order {
-		order[i] = len(order) - 1 - i // Of equal facts, the later ones are the result.
+		order[i] = len(order) - 1 - i // Among facts of equal weight, prefer later ones: they show the end result.
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(o.facts[b].weight, o.facts[a].weight) })
 	told := 0
@@ -84,12 +84,12 @@ func (o *outcome) String() string {
 	return say.Capitalise(cmp.Or(say.Join("{first}; {second}", clauses...), say.Text("nothing changes")))
 }
 
-// add adds a fact that concerns no node, or only one.
+// add adds a fact whose text is complete, and needs no list of nodes.
 func (o *outcome) add(w weight, text say.Text) {
 	o.addForNode(0, w, narration.Finished(text))
 }
 
-// addForNode adds a fact about a node, or adds the node to an equal fact about others.
+// addForNode adds a fact about a node. If the same fact exists for other nodes, it adds the node to that fact.
 func (o *outcome) addForNode(id core.NodeID, w weight, phrase *narration.Phrase) {
 	text := phrase.Say(1, "")
 	i := slices.IndexFunc(o.facts, func(f fact) bool { return f.phrase.Say(1, "") == text })
@@ -101,12 +101,13 @@ func (o *outcome) addForNode(id core.NodeID, w weight, phrase *narration.Phrase)
 	}
 }
 
-// addPhrase adds a fact whose first value is a list of nodes. one is for a single node, and many for several.
+// addPhrase is like addForNode, but builds the phrase from templates whose first placeholder is the list of nodes. one
+// is the template for a single node, and many is the template for several.
 func (o *outcome) addPhrase(id core.NodeID, w weight, one, many say.Text, values ...any) {
 	o.addForNode(id, w, narration.NewPhrase(one, many, values...))
 }
 
-// logWeight returns the weight of a fact about logs, which tells little if the picture doesn't show them.
+// logWeight returns the weight for a fact about logs: w if the picture shows the logs, and weightMinor otherwise.
 func (o *outcome) logWeight(w weight) weight {
 	if o.withLogs {
 		return w

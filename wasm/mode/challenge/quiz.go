@@ -12,14 +12,14 @@ import (
 	"glassraft/wasm/picture/panels"
 )
 
-// Quiz is the state of the screen in a challenge in which the player is a node. An answer can't be undone, so the attempt is
-// always at its last move.
+// Quiz is the state of a quiz's screen. An answer can't be undone, so the attempt is always at its last move.
 type Quiz struct {
-	Round  int    // the answered round whose marks are shown, from 1; 0 while the next round or the score is
+	Round  int    // the answered round being reviewed, from 1; 0 if the next round or the score is shown
 	Chosen [3]int // the choice for each question of the next round, from 1; 0 if there is none yet
 }
 
-// ChoicesPerQuestion is the factor of the question's index in the argument of action.QuizChoose, to which the choice's is added.
+// ChoicesPerQuestion is used to encode the argument of action.QuizChoose, which is question*ChoicesPerQuestion +
+// choice. Both indexes start at 0.
 const ChoicesPerQuestion = 10
 
 // notInQuiz are the actions that would take an answer back, or that need a cluster.
@@ -29,7 +29,7 @@ var notInQuiz = []action.ID{
 	action.ChooseRow, action.UnfoldTask,
 }
 
-// IsQuiz reports whether the page shows a challenge in which the player is a node.
+// IsQuiz reports whether the open challenge is a quiz.
 func (m *Model) IsQuiz() bool { return m.IsOpen() && m.Mode().Challenge.Quiz != nil }
 
 // IsMarked reports whether the page shows a round of a quiz that has been answered.
@@ -38,7 +38,8 @@ func (m *Model) IsMarked() bool { return m.IsQuiz() && m.Mode().Quiz.Round > 0 }
 // Answered returns the attempt after each round that has been answered.
 func (s *Mode) Answered() []Step { return s.own.steps[min(2, len(s.own.steps)):] }
 
-// Case returns the case that the page shows, and its answers if it has been marked. It returns nil while the score is shown.
+// Case returns the case that the page shows, with the player's answers if there are any yet. It returns nil while the
+// score is shown.
 func (s *Mode) Case() (c *challenge.Case, answers []int) {
 	switch {
 	case s.Quiz.Round > 0:
@@ -50,7 +51,7 @@ func (s *Mode) Case() (c *challenge.Case, answers []int) {
 	return s.Shown().Case, nil
 }
 
-// restartQuiz begins a quiz again, with a new seed.
+// restartQuiz starts the quiz from the beginning, with a new seed.
 func (m *Model) restartQuiz() error {
 	s := m.Mode()
 	m.quizzesStarted++
@@ -103,7 +104,8 @@ func (m *Model) submitAnswers() error {
 	return nil
 }
 
-// showRound shows the marks of a round. After the last one that is answered comes the next case, or the score.
+// showRound shows an answered round, counted from 1. For any other number, it shows the next unanswered case, or the
+// score if the quiz is over.
 func (m *Model) showRound(round int) error {
 	s := m.Mode()
 	s.Quiz.Round = round
@@ -114,7 +116,8 @@ func (m *Model) showRound(round int) error {
 	return nil
 }
 
-// quizKey returns the action of a key that goes from round to round.
+// quizKey translates a key's usual action for a quiz: undo and redo go to the previous and the next round, and the
+// other actions in notInQuiz do nothing.
 func (s *Mode) quizKey(id action.ID) action.Invocation {
 	switch {
 	case id == action.UndoMove:
@@ -127,8 +130,9 @@ func (s *Mode) quizKey(id action.ID) action.Invocation {
 	return action.Invocation{ID: id}
 }
 
-// LeaveForRun leaves a quiz for free play in the run of the shown case, or of the last one. The run is at the case's delivery, or
-// just before it if the case awaits its answers.
+// LeaveForRun leaves a quiz, and opens in free play the run that the shown case was taken from. If the score is shown,
+// it uses the last case. The run is positioned at the delivery of the case's message, or just before it if the player
+// hasn't answered yet.
 func (m *Model) LeaveForRun() error {
 	s := m.Mode()
 	c, answers := s.Case()

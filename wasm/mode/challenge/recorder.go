@@ -37,7 +37,7 @@ type recordedEvent struct {
 	decision      *view.Decision // nil if no node decided anything
 }
 
-// newRecorder returns a recorder that starts at the current place of a history.
+// newRecorder returns a recorder that starts at the current position of h.
 func newRecorder(h *history.History) *recorder {
 	return &recorder{History: h, first: h.Cluster().Events(), frame: view.Capture(h.Cluster())}
 }

@@ -11,12 +11,12 @@ import (
 // Replay describes moves that the page shows after the player has solved a challenge.
 type Replay struct {
 	Kind ReplayKind
-	// For WithRules: Stop is the number of the move in which a rule makes the first difference, and Skipped the number of the
-	// player's moves that are then not possible.
+	// Stop and Skipped are set for WithRules. Stop is the number of the first move that goes differently with the rules
+	// on. Skipped is the number of the player's moves that are no longer possible.
 	Stop, Skipped int
-	Rules         core.Rules // for WithRules: those that it switches on; none if it only mends a driver
+	Rules         core.Rules // for WithRules: the rules switched back on; none if only a driver is fixed
 
-	stopEvent int // the event at which the rule makes that difference, counted from 1
+	stopEvent int // the first event that goes differently, counted from 1
 }
 
 // ReplayKind says whose moves a replay shows.
@@ -25,7 +25,7 @@ type ReplayKind uint8
 const (
 	NoReplay     ReplayKind = iota
 	BestSolution            // the best known solution, which the player steps through
-	WithRules               // the player's moves with every rule switched on, which play until a rule stops them
+	WithRules               // the player's moves with every rule on; plays by itself up to Stop
 )
 
 // watchSolution goes to the start of the best known solution.
@@ -68,7 +68,8 @@ func (m *Model) replayWithRules() error {
 	return m.startReplay(r, run, a, 0)
 }
 
-// startReplay shows the first count of the moves that lead to an attempt. The run must be at the attempt's last event.
+// startReplay starts a replay of the moves that lead to the attempt a, and shows the state after the first count moves.
+// run must be at a's last event.
 func (m *Model) startReplay(r Replay, run *recorder, a *challenge.Attempt, count int) error {
 	s := m.Mode()
 	s.SawRules = s.SawRules || r.Kind == WithRules
@@ -91,7 +92,8 @@ func (m *Model) endReplay() error {
 // moveMs is how long a replay shows each move, in real milliseconds.
 const moveMs = 750
 
-// Animate plays a replay up to the move in which a rule stops it. Nothing else plays in a challenge.
+// Animate implements session.Mode. It advances a WithRules replay up to the move Replay.Stop. Nothing else plays by
+// itself in a challenge.
 func (s *Mode) Animate(elapsedMs float64) (bool, error) {
 	m := s.challenges
 	if s.Replay.Kind != WithRules || s.replayed.at >= s.Replay.Stop {

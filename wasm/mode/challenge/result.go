@@ -21,15 +21,16 @@ const PlayerField = "player"
 
 // Result is what the page has found out about a result that somebody handed in. It is immutable.
 type Result struct {
-	Player  string // the name that it gives; may be empty
+	Player  string // the player's name, as given in the result; may be empty
 	Problem string // why its moves could not all be played; "" if they could
-	// Original is the name of the course's challenge of which the result has a copy; "" if there is none, or the course is not loaded.
+	// Every result contains a copy of its challenge. Original is the name of the course's challenge that the copy is
+	// based on; "" if there is none, or if the course is not loaded.
 	Original string
-	// Genuine reports whether the copy is the same as the course's or the teacher's challenge, and Differences says in what it
-	// was altered. Neither is set if there is nothing to compare it with.
+	// Genuine reports whether the copy is the same as the course's or the teacher's challenge, and Differences lists
+	// the parts that were altered. Neither is set if there is nothing to compare the copy with.
 	Genuine     bool
 	Differences string
-	Graded      bool // it was opened from the table of grades, whose verdict it has
+	Graded      bool // opened from the grading dialog, which supplied Genuine and Differences
 }
 
 // CompareResult compares the open result, if there is one, with the course's challenges. Call it again when the course has loaded.
@@ -53,7 +54,7 @@ func (m *Model) CompareResult() {
 	}
 }
 
-// SetGrade gives the open result the verdict of the table of grades.
+// SetGrade records in the open result how the grading dialog judged its copy of the challenge.
 func (m *Model) SetGrade(genuine bool, differences string) {
 	if s := m.Mode(); s != nil && s.Result != nil {
 		r := *s.Result
@@ -65,7 +66,8 @@ func (m *Model) SetGrade(genuine bool, differences string) {
 	}
 }
 
-// OwnTexts returns the scripts that were opened here and are not of the course, the latest first. Some may be results.
+// OwnTexts returns the scripts of challenges outside the course that were opened in this browser, newest first. Some
+// may be results.
 func (m *Model) OwnTexts() (texts []string) {
 	attempts := append([]*session.SavedAttempt{m.session.Mode().Bookmark().Attempt}, m.recentAttempts...)
 	for _, run := range m.autosave.Runs() {
@@ -79,7 +81,8 @@ func (m *Model) OwnTexts() (texts []string) {
 	return texts
 }
 
-// tryResultsChallenge opens the challenge of a result for the reader. If the course has the original, it is that one.
+// tryResultsChallenge lets the user play the challenge of the open result. It prefers the course's original to the
+// result's copy.
 func (m *Model) tryResultsChallenge() error {
 	s := m.Mode()
 	if name := s.Result.Original; name != "" {
@@ -109,7 +112,7 @@ func (m *Model) ResultLink() string {
 // LacksName reports whether the player's result would have no name.
 func (m *Model) LacksName() bool { return strings.TrimSpace(m.Player) == "" }
 
-// afterNameCheck returns a function that hands in the result. If that has no name, the first call only warns.
+// afterNameCheck wraps handIn. If the player hasn't entered a name, the first call only shows a warning.
 func (m *Model) afterNameCheck(handIn func()) func() {
 	return func() {
 		s := m.Mode()
@@ -132,7 +135,7 @@ func (m *Model) copyResult() {
 	m.window.Send(browser.Copy{Text: m.ResultLink()})
 }
 
-// OnCopied says whether the link to the player's result is on the clipboard.
+// OnCopied tells the player whether the link to the result was copied to the clipboard.
 func (m *Model) OnCopied(text string, done bool) {
 	switch s := m.Mode(); {
 	case s == nil || text != m.ResultLink():
@@ -157,7 +160,8 @@ func (m *Model) Link() string {
 	return packed.At(1)
 }
 
-// SharedText returns the open challenge for other players: without its solution, shortcuts and comments. A result stays as it is.
+// SharedText returns the script of the open challenge for other players, without its solution, shortcuts (tempting
+// wrong solutions) and comments. A result is returned unchanged.
 func (m *Model) SharedText() string {
 	if s := m.Mode(); s.Result == nil {
 		return s.Challenge.Text()
@@ -165,7 +169,8 @@ func (m *Model) SharedText() string {
 	return m.Source().Text
 }
 
-// HasPrivateText reports whether the open challenge is not of the course, and SharedText leaves something out of it.
+// HasPrivateText reports whether the open challenge is from outside the course, and contains something that SharedText
+// removes.
 func (m *Model) HasPrivateText() bool {
 	s := m.Mode()
 	if s == nil || s.source.Name != "" || s.Result != nil {
@@ -176,7 +181,7 @@ func (m *Model) HasPrivateText() bool {
 	return hasSolution || hasComments
 }
 
-// saveFile saves a script as a file that is named after the challenge and, unless it is empty, a suffix.
+// saveFile downloads text as a file. The file's name is the challenge's name, followed by suffix if that is not empty.
 func (m *Model) saveFile(suffix, text string) {
 	s := m.Mode()
 	words := strings.FieldsFunc(strings.ToLower(cmp.Or(s.source.Name, s.Challenge.Title, "challenge")+" "+suffix),

@@ -11,14 +11,15 @@ import (
 	"glassraft/wasm/picture/panels"
 )
 
-// Row is a row in the list of possible moves. It has the moves of a node or a message, or one move of the whole cluster.
+// Row is a row in the list of possible moves. It holds either all moves of one piece, or a single move that affects the
+// whole cluster.
 type Row struct {
 	Piece panels.Selection // the zero value for the whole cluster
 	Moves []challenge.Move
 	key   string // see Mode.Letter
 }
 
-// moveKeys are the letters that have no other use in a challenge.
+// moveKeys are the letters that can be assigned to rows as keyboard shortcuts.
 const moveKeys = "abcdefjkpqrtuwx"
 
 // PieceOf returns the node or message at which a move is offered; the zero value if it concerns the whole cluster.
@@ -26,7 +27,8 @@ func PieceOf(move challenge.Move) panels.Selection {
 	return panels.Selection{Node: move.Node, Message: move.Message}
 }
 
-// arrangeRows returns the rows for some moves. Those that deliver come first, then the nodes, and then the network.
+// arrangeRows groups moves into rows, and assigns the rows' letters. Rows for messages come first, then rows for nodes,
+// and then the remaining moves for the whole cluster.
 func arrangeRows(moves []challenge.Move) (rows []Row) {
 	places := map[panels.Selection]int{}
 	for _, move := range moves {
@@ -62,7 +64,8 @@ func (r Row) rank() int {
 
 func (r Row) deliversMany() bool { return verbOf(r.Moves[0].Text) == "stabilize" }
 
-// hasMainMove reports whether a piece's row stands for its first move: it has no other, or that move delivers a message.
+// hasMainMove reports whether the row belongs to a piece and has an obvious default move: its only move, or a first
+// move that delivers the message.
 func (r Row) hasMainMove() bool {
 	return r.HasPiece() && (len(r.Moves) == 1 || verbOf(r.Moves[0].Text) == "deliver")
 }
@@ -70,7 +73,8 @@ func (r Row) hasMainMove() bool {
 // HasPiece reports whether the row belongs to a node or a message.
 func (r Row) HasPiece() bool { return r.Piece != panels.Selection{} }
 
-// Letter returns the key that makes a row's first move, or "" if none does. A presenter keeps the key for the black screen.
+// Letter returns the key that plays a row's first move, or "" if there is none. While presenting, B is reserved for
+// blanking the screen.
 func (s *Mode) Letter(row Row) string {
 	if s.challenges.appearance.Presenting && row.key == "b" {
 		return ""
@@ -88,7 +92,8 @@ func (s *Mode) RowOf(piece panels.Selection) Row {
 	return Row{}
 }
 
-// Obstacles says why a node or a message has no move, or lacks some that the challenge allows there.
+// Obstacles explains why a piece has no moves, or why some of the moves that the challenge allows for it aren't
+// possible now.
 func (m *Model) Obstacles(piece panels.Selection) []say.Text {
 	s, h := m.Mode(), m.session.History()
 	switch {
@@ -105,7 +110,7 @@ func (m *Model) Obstacles(piece panels.Selection) []say.Text {
 	case len(moves) > 0:
 	case piece.Node == 0 && slices.ContainsFunc(s.Rows, Row.deliversMany):
 		sentences = append(sentences, say.Text("Here, messages travel together."))
-	case slices.ContainsFunc(s.Shown().Moves(h), isOfPiece): // fitPartitions has left it out.
+	case slices.ContainsFunc(s.Shown().Moves(h), isOfPiece): // adjustPartitions removed the piece's move.
 		sentences = append(sentences, say.Fill("{node} is cut off already.", piece.Node))
 	case len(sentences) > 0:
 	case piece.Node == 0:

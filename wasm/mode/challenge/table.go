@@ -18,8 +18,8 @@ func (s *Mode) TableScope() table.Scope {
 	return table.Scope{Topics: s.Topics, Need: s.tableNeed, Since: l.steps[max(l.at-1, 0)].Events}
 }
 
-// tableNeedOf returns the room for a challenge's start and for what its moves may add. It ignores the solution, because the size of
-// the table would tell whether there is one.
+// tableNeedOf returns the room that the log table needs for a challenge's initial state and for what its moves may add.
+// It ignores the solution, because the table's size would then reveal whether there is one.
 func tableNeedOf(c *challenge.Challenge, start *view.Frame) *table.Need {
 	var s table.Survey
 	s.Add(start)
@@ -33,9 +33,9 @@ func tableNeedOf(c *challenge.Challenge, start *view.Frame) *table.Need {
 	return s.Need()
 }
 
-// topicsOf returns the parts that a challenge's start, its moves and the conditions of its goals use.
+// topicsOf decides which parts of the picture to show, based on a challenge's initial state, allowed moves and goals.
 func topicsOf(c *challenge.Challenge, start *view.Frame) table.Topics {
-	var words []string // of the script language
+	var words []string // the script keywords in the goals and the allowed moves
 	for _, g := range c.Goals {
 		words = append(words, strings.FieldsFunc(g.Condition.String(), func(r rune) bool { return !unicode.IsLetter(r) })...)
 	}

@@ -16,16 +16,18 @@ import (
 
 // Summary is what a move did, in plain words.
 type Summary struct {
-	Earlier  []string // what happened before the event of Sentence, as the story tells it
+	Earlier  []string // the story's items from before the event that Sentence explains
 	Sentence string   // the explanation of the event that matters most
-	News     []string // what came of it
+	News     []string // the story's items from that event on
 }
 
-// storyItemsMax limits the items of the story that are told about one move. The last ones are the outcome.
+// storyItemsMax is the maximum number of story items in a Summary. The last items are kept, because they show the
+// outcome.
 const storyItemsMax = 3
 
-// summarise explains the last move. A move that the player aims at a node or a message is told by its first event, since the others
-// only carry it out. One that concerns the whole cluster is told by its keyEvent. An ignored rule matters more than both.
+// summarise sets Mode.Summary, which explains one event of the last move. For a move on a piece, that is the first
+// event, since the others only follow from it. For a move on the whole cluster, keyEvent chooses the event. An event in
+// which a rule was ignored, or in a replay was enforced, takes precedence over both.
 func (m *Model) summarise() error {
 	s, h := m.Mode(), m.session.History()
 	a := s.Shown()
@@ -40,7 +42,7 @@ func (m *Model) summarise() error {
 	if n := cmp.Or(s.Replay.stopEvent, a.Mistake); n > a.Before.Events && n <= a.Events {
 		key = n
 	}
-	var doomed []string // writes that the story calls lost, although a log still shows them
+	var doomed []string // writes that can never be committed, although they are still in a log
 	story := h.Story(events[a.Events-1])
 	for i := max(h.Story(events[a.Before.Events-1]).Len(), story.Len()-storyItemsMax); i < story.Len(); i++ {
 		item := story.Item(i)
@@ -48,10 +50,10 @@ func (m *Model) summarise() error {
 		switch {
 		case item.Lost != "":
 			doomed = append(doomed, item.Lost)
-		case item.VoteChanged: // The sentence tells of the vote.
+		case item.VoteChanged: // Sentence already describes the vote.
 		case item.Event < key:
 			s.Summary.Earlier = append(s.Summary.Earlier, text)
-		case item.Event > key || item.Deed == "": // The sentence tells what the player did.
+		case item.Event > key || item.Deed == "": // Sentence already describes the player's own action.
 			s.Summary.News = append(s.Summary.News, text)
 		}
 	}
@@ -75,8 +77,9 @@ const (
 	rankTurningPoint
 )
 
-// keyEvent returns the index of the event that tells most about the last move: its last turning point, or else its first refused
-// vote, its first vote, or its first event that is not a lost message.
+// keyEvent returns the index of the event that best sums up the last move. In order of preference, that is the last
+// turning point (see history.Mark.IsTurningPoint), the first refused vote, the first vote, or the first event that is
+// not a lost message.
 func (m *Model) keyEvent(events []history.EventID) (key int) {
 	highest := rankNone
 	for i, event := range events {
@@ -85,7 +88,7 @@ func (m *Model) keyEvent(events []history.EventID) (key int) {
 		isResponse := mark.MsgType == raftpb.MsgVoteResp || mark.MsgType == raftpb.MsgPreVoteResp
 		switch {
 		case mark.Lost:
-		case mark.Milestones.Has(history.ElectionLost) && isResponse: // The refusals say why.
+		case mark.Milestones.Has(history.ElectionLost) && isResponse: // A refused vote explains the lost election better.
 			rank = rankVote
 		case mark.IsTurningPoint():
 			rank = rankTurningPoint
@@ -125,8 +128,9 @@ func (s *Mode) Instruction() say.Text {
 	return "Time stands still. Choose a move."
 }
 
-// Best returns the number of moves in the best known solution, or 0 if there is none or it is kept back. The number tells that
-// the challenge is possible, so the player sees it only after solving the challenge or taking its last hint.
+// Best returns the number of moves in the best known solution, or 0 if there is none or the number is still hidden. The
+// number reveals that the challenge is possible, so the player sees it only after solving the challenge or taking its
+// last hint.
 func (m *Model) Best() int {
 	s := m.Mode()
 	c := s.Challenge

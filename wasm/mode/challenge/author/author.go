@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/mode/lesson/editor"
 )
 
-// Model has no state of its own.
+// Model provides the author's actions. It has no state of its own.
 type Model struct {
 	challenges *game.Model
 	editor     *editor.Model
@@ -28,12 +28,13 @@ func (m Model) PlaysDraft() bool {
 	return m.canEdit() && m.editor.HasHiddenDraft() && m.editor.Text == m.challenges.Source().Text
 }
 
-// canEdit reports whether a challenge is open that is neither of the course nor a result.
+// canEdit reports whether a challenge is open, and is neither part of the course nor a result.
 func (m Model) canEdit() bool {
 	return m.challenges.IsOpen() && m.challenges.Source().Name == "" && m.challenges.Mode().Result == nil
 }
 
-// hasNewSolution reports whether the user has solved their own text with other moves than its solution. A quiz has no solution.
+// hasNewSolution reports whether the author has solved the draft with moves that differ from its stored solution. A
+// quiz has no solution.
 func (m Model) hasNewSolution() bool {
 	a := m.challenges.Attempt()
 	if !m.PlaysDraft() || a.Verdict() != challenge.Solved {
@@ -56,7 +57,8 @@ func (m Model) edit(text string) {
 	m.editor.Offer(editor.Reopen(text))
 }
 
-// OpenDraft opens the challenge in the editor, if there is one. The run behind the editor may show its solution.
+// OpenDraft starts playing the editor's text, if the editor is open and contains a challenge. The Share dialog calls it
+// in order to share the challenge, and not the run behind the editor, which may show the solution.
 func (m Model) OpenDraft() error {
 	if !m.editor.Open || !m.editor.IsChallenge {
 		return nil

@@ -1,5 +1,6 @@
-// Package author leads from a challenge that is being played back to its text in the editor, and takes the author's moves along as
-// its solution. Package editor checks and previews the text, and package challenge plays and shares it.
+// Package author lets the author of a challenge return from playing it to editing its script, and store the moves just
+// played as the script's solution. It connects package editor, which checks and previews the script, with package
+// challenge, which plays and shares it.
 //
 //	dispatcher.Register(author.New(challenges, editor, notices).Actions()...)
 package author

@@ -12,10 +12,11 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// None is the choice in a menu of students, results or columns that stands for none of them.
+// None is the value of the "none" option in a menu of students, results or columns.
 const None = "-1"
 
-// choiceActions returns the actions that change the settings. Those of a menu in a list get its indexes and then its value, separated by spaces.
+// choiceActions returns the actions that change the settings. If a menu is part of a list, its action's argument is the
+// menu's indexes followed by the chosen value, separated by spaces.
 func (m *Model) choiceActions() []action.Action {
 	return []action.Action{
 		m.setting(action.GradeNameColumn, "Choose the column with the names", func(s *table.Settings) *string { return &s.NameColumn }),
@@ -29,7 +30,7 @@ func (m *Model) choiceActions() []action.Action {
 	}
 }
 
-// change changes a copy of the table's settings, and grades the results again.
+// change applies edit to a copy of the settings, and asks the worker to grade the results again.
 func (m *Model) change(edit func(*table.Settings)) error {
 	changed := *m.Table
 	edit(&changed.Settings)
@@ -49,7 +50,8 @@ func (m *Model) setting(id action.ID, help say.Text, field func(*table.Settings)
 	}}
 }
 
-// cutIndex cuts a number from the start of an argument. It returns -1 unless that is an index below count.
+// cutIndex splits arg at its first space, and parses the first part as an index. The index is -1 unless it is in the
+// range [0, count).
 func cutIndex(arg string, count int) (index int, rest string) {
 	first, rest, _ := strings.Cut(arg, " ")
 	index, err := strconv.Atoi(first)
@@ -67,7 +69,8 @@ func (m *Model) pick(index int) error {
 	return nil
 }
 
-// assign takes the indexes of an upload, of a place in its list of students, and of the student for that place.
+// assign credits an upload to a student. arg holds three indexes: the upload, the position in the upload's list of
+// students, and the student to put there. If the student is None, that position is removed.
 func (m *Model) assign(arg string) error {
 	book := *m.Table.Gradebook
 	index, rest := cutIndex(arg, len(book.Uploads))
@@ -91,7 +94,7 @@ func (m *Model) assign(arg string) error {
 		assigned.Students = append(assigned.Students, book.Students[i].Key)
 	}
 	err := m.change(func(s *table.Settings) { s.Assigned = append(without(s.Assigned, u.Key), assigned) })
-	m.Table.Gradebook = &book // The menus keep the choice while the worker grades.
+	m.Table.Gradebook = &book // Show the new choice while the worker is grading.
 	return err
 }
 
@@ -100,7 +103,7 @@ func (m *Model) unassign(index int) error {
 	if index < 0 || index >= len(uploads) {
 		return action.ErrGone
 	}
-	m.Picked = uploads[index].Key // It stays in the list, and so does the focus.
+	m.Picked = uploads[index].Key // Keep the upload in the list, so that the focus isn't lost.
 	return m.change(func(s *table.Settings) { s.Assigned = without(s.Assigned, m.Picked) })
 }
 
@@ -108,7 +111,8 @@ func without(list []table.Assigned, source string) []table.Assigned {
 	return slices.DeleteFunc(slices.Clone(list), func(a table.Assigned) bool { return a.Source == source })
 }
 
-// chooseColumn takes the indexes of a challenge and of a column. The points of the column before don't carry over.
+// chooseColumn sets the column that receives a challenge's scores, and clears the points entered for the previous
+// column. arg holds the indexes of the challenge and the column.
 func (m *Model) chooseColumn(arg string) error {
 	columns := m.Table.Gradebook.Columns
 	return m.changeFill(arg, func(f *table.Fill, value string) {
@@ -119,7 +123,8 @@ func (m *Model) chooseColumn(arg string) error {
 	})
 }
 
-// choosePoints takes the index of a challenge, and a text.
+// choosePoints sets the points for solving a challenge. arg holds the challenge's index and the text that the teacher
+// entered.
 func (m *Model) choosePoints(arg string) error {
 	return m.changeFill(arg, func(f *table.Fill, value string) { f.Points = value })
 }

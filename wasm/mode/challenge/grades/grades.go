@@ -16,22 +16,22 @@ import (
 	"glassraft/wasm/mode/lesson/editor"
 )
 
-// Model holds the table. It outlasts the dialog, so that the teacher can open a result and come back.
+// Model holds the table. The table is kept when the dialog closes, so that the teacher can open a result and come back.
 type Model struct {
 	Table   *table.Answer // nil until there is one
 	Busy    bool          // the worker is grading
-	Percent int           // how far it has come
-	Error   say.Text      // why the last files were refused
-	// Own lists the challenges that were opened or written in this browser, and don't count yet.
+	Percent int           // the worker's progress
+	Error   say.Text      // why the last files were rejected
+	// Own lists challenges that were opened or written in this browser, and aren't used for grading yet.
 	Own []table.Challenge
 	// Next is the row of the result after the one that was opened last; 0 if there is none.
 	Next int
-	// Picked is the key of a result that the teacher wants to give to other students, or "".
+	// Picked is the key of the upload that the teacher has selected in order to change its students, or "".
 	Picked string
 
-	lastAnswer   *table.Answer    // Table without the choices that the worker has yet to take
-	pendingSaves []func()         // they save the files that the teacher asked for while the worker was grading
-	savedMatches []table.Assigned // the matches that were made by hand, as of the latest file that has them
+	lastAnswer   *table.Answer    // the worker's last table; Table may also have newer choices
+	pendingSaves []func()         // downloads that were requested while the worker was grading
+	savedMatches []table.Assigned // the manual matches at the time of the last download that had them
 	dialogs      *dialog.Model
 	window       *browser.Window
 	challenges   *game.Model
@@ -42,7 +42,8 @@ type Model struct {
 // LinkField is the name of the text field for the link to the teacher's challenge.
 const LinkField = "challenge-link"
 
-// Automatic is the choice in a menu of the settings that leaves the decision to the worker. No heading begins with a space.
+// Automatic is the value of the menu option that leaves a setting to the worker. Its leading space distinguishes it
+// from every column header.
 const Automatic = " automatic"
 
 // ownMax limits Model.Own.
@@ -72,7 +73,7 @@ func (m *Model) HasUnsavedMatches() bool {
 // KeepsResults reports whether new files are added to the earlier ones. Otherwise they replace them.
 func (m *Model) KeepsResults() bool { return m.IsOpen() || m.HasUnsavedMatches() }
 
-// ShowProgress shows which fraction of the results is graded. At 0, it opens the dialog.
+// ShowProgress shows the fraction of the results that has been graded. If the fraction is 0, it also opens the dialog.
 func (m *Model) ShowProgress(fraction float64) {
 	if fraction == 0 && !m.IsOpen() {
 		if !m.KeepsResults() {
@@ -83,13 +84,14 @@ func (m *Model) ShowProgress(fraction float64) {
 	m.Busy, m.Percent, m.Error = true, int(100*fraction), ""
 }
 
-// Show shows the worker's table, or why there is no new one.
+// Show shows the table that the worker has sent as JSON. If failure is set, it shows that message and the previous
+// table.
 func (m *Model) Show(answer []byte, failure string) error {
 	waiting := m.pendingSaves
 	m.pendingSaves = nil
 	m.Busy, m.Error = false, failure
 	if failure != "" {
-		m.Table = m.lastAnswer // The menus must not show a choice that the saved files lack.
+		m.Table = m.lastAnswer // Discard the failed choices, which a downloaded file wouldn't reflect.
 		return nil
 	}
 	m.lastAnswer = &table.Answer{}
@@ -214,8 +216,9 @@ func (m *Model) saveAssigned() {
 	m.downloadWithMatches(browser.Download{Name: "assigned.csv", Type: "text/csv", Bytes: []byte(m.Table.Gradebook.Assigned)})
 }
 
-// whenGraded returns an action that saves a file, if there is one, once it includes the teacher's latest choice. A click on a button
-// can itself start the grading, because it takes the focus from the field with the points.
+// whenGraded returns an action that calls save if exists reports true. While the worker is grading, both calls are
+// delayed, so that the file includes the teacher's latest choice. Clicking a save button can itself start the grading,
+// because the points field then loses the focus and submits its value.
 func (m *Model) whenGraded(exists func() bool, save func()) func(string) error {
 	saveNow := func() {
 		if exists() {
@@ -231,7 +234,9 @@ func (m *Model) whenGraded(exists func() bool, save func()) func(string) error {
 	})
 }
 
-// CanSaveFilled reports whether the teacher has chosen a column. The points may still be in their field, unknown to the model.
+// CanSaveFilled reports whether the teacher may ask to save the filled class list: a column is chosen, or the worker is
+// grading. It doesn't require valid points, because the teacher may have typed them into a field that hasn't submitted
+// its value yet.
 func (m *Model) CanSaveFilled() bool {
 	return m.hasGradebook() && (m.Busy || m.Table.Gradebook.Filled != nil)
 }
