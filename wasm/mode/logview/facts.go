@@ -8,7 +8,7 @@ import (
 	"glassraft/core/view"
 )
 
-// unknown stands for a value that the logs do not show. It differs from a vote for nobody.
+// unknown is displayed for a value that the logs don't show. An unknown vote is not the same as a vote for "nobody".
 const unknown = "?"
 
 // Fact is one property of a node, such as its role, formatted for display.

@@ -18,7 +18,7 @@ import (
 	"glassraft/wasm/picture/timeline"
 )
 
-// Model shows logs on the page. It keeps the last ones after they are closed, so that the user can go back to them.
+// Model shows logs on the page. It keeps the most recent logs after they are closed, so that the user can reopen them.
 type Model struct {
 	Reports
 
@@ -147,7 +147,7 @@ func (m *Model) reopen() error {
 	return m.showCluster()
 }
 
-// parsePassage returns the number of a passage of the report, from 1.
+// parsePassage parses an action's argument as the number of a passage, counted from 1.
 func (m *Model) parsePassage(text string) (int, error) {
 	n, err := strconv.Atoi(text)
 	if err != nil || !m.IsOpen() || n < 1 || n > len(m.Report()) {
@@ -156,8 +156,8 @@ func (m *Model) parsePassage(text string) (int, error) {
 	return n, nil
 }
 
-// toggleEvidence shows the sentences of an incident or the lines behind a sentence, and goes to the event that it is about. A
-// second click hides them.
+// toggleEvidence expands or collapses a passage. An incident expands to its sentences, and a sentence to the log lines
+// that it cites. Expanding also goes to the event that the passage is about.
 func (m *Model) toggleEvidence(text string) error {
 	n, err := m.parsePassage(text)
 	switch {
@@ -198,10 +198,11 @@ func (m *Model) simulateElection(text string) error {
 	return nil
 }
 
-// LessonSuffix follows the number of a passage in the argument of action.ReadMore, to prefer its lesson to its link.
+// LessonSuffix is appended to the passage number in the argument of action.ReadMore, to open the passage's lesson
+// instead of its documentation link.
 const LessonSuffix = ".lesson"
 
-// readMore opens the page or the lesson that a passage names, in a new tab, so that the report stays open.
+// readMore opens a passage's documentation link or lesson. It uses a new tab, so that the report stays open.
 func (m *Model) readMore(text string) error {
 	text, wantsLesson := strings.CutSuffix(text, LessonSuffix)
 	n, err := m.parsePassage(text)

@@ -12,11 +12,11 @@ import (
 	"glassraft/core/view"
 )
 
-// Reports holds what is known from the logs that the user has opened last, for one or more clusters. The zero value has none.
-// Events count from 1, and 0 is the time before the first.
+// Reports holds the analysis of the most recently opened logs, which can be about several clusters. The zero value
+// holds no logs. Events are numbered from 1, and event 0 is the time before the first.
 type Reports struct {
-	Passage int    // the passage of the report whose lines are shown, from 1; 0 if none is
-	Opened  uint64 // the incidents that show their sentences; see incidentBit
+	Passage int    // the passage whose log lines are expanded, from 1; 0 if none
+	Opened  uint64 // a bit set of the expanded incidents; see incidentBit
 
 	accounts []*recording.Account
 	labels   []string // a display name for each cluster
@@ -49,8 +49,8 @@ func (m *Reports) labelClusters() {
 	}
 }
 
-// ChooseChangedCluster selects the first cluster that is new or has changed compared with before, since the user has just added its logs.
-// If there is none, the selection stays the same.
+// ChooseChangedCluster selects the first cluster that is new or different compared with the reports in before, since
+// the user has just added its logs. If there is no such cluster, it keeps the earlier selection.
 func (m *Reports) ChooseChangedCluster(before *Reports) {
 	same := func(a, b *recording.Account) bool {
 		x, y := a.Recording.Moments, b.Recording.Moments
@@ -74,7 +74,7 @@ func (m *Reports) Cluster() int { return m.chosen + 1 }
 // Label returns a cluster's display name, which is usually the time of its first incident. Clusters count from 1.
 func (m *Reports) Label(cluster int) string { return m.labels[cluster-1] }
 
-// Choose shows another cluster. It returns false if that does not exist.
+// Choose selects the cluster with the given number, from 1. It returns false if there is no such cluster.
 func (m *Reports) Choose(cluster int) bool {
 	if cluster < 1 || cluster > len(m.accounts) {
 		return false
@@ -111,7 +111,7 @@ func (m *Reports) EventAt(at core.Time) int {
 	return sort.Search(len(moments), func(i int) bool { return moments[i].At > at })
 }
 
-// IsOpened reports whether the incident with the title in a passage shows its sentences.
+// IsOpened reports whether an incident is expanded. passage is the number of the incident's title.
 func (m *Reports) IsOpened(passage int) bool { return m.Opened&m.incidentBit(passage) != 0 }
 
 // incidentBit returns the bit in Opened of the incident that a passage belongs to. A report has fewer incidents than Opened has bits.
@@ -125,7 +125,8 @@ func (m *Reports) incidentBit(passage int) uint64 {
 	return bit
 }
 
-// openMainIncident closes everything but the incident that cites the verdict's first line, or else the first incident.
+// openMainIncident collapses everything except the main incident, which is the one that cites the verdict's first log
+// line. If no incident does, it expands the first incident.
 func (m *Reports) openMainIncident() {
 	m.Passage, m.Opened = 0, 1<<1
 	report := m.Report()
@@ -137,8 +138,8 @@ func (m *Reports) openMainIncident() {
 	}
 }
 
-// Text returns the report as text. If anonymous is set, it omits the names of members, hosts and files. Links to lessons use the
-// URL page.
+// Text returns the report as text. If anonymous is set, it omits the names of members, hosts and files. page is the web
+// app's URL, which is used in links to lessons.
 func (m *Reports) Text(anonymous bool, page string) string {
 	text := m.account().Text
 	if anonymous {
@@ -189,8 +190,8 @@ func (m *Reports) Explain(event int) view.Explanation {
 	return x
 }
 
-// Step returns the event at offset by from the event from; by may be negative. With
-// toMilestone, the step continues to an event that changed a role, a term or the members.
+// Step returns the event at from+by, clamped to the recording; by may be negative. If toMilestone is set, it continues
+// in the same direction to an important event, such as a change of role or term (see history.Mark.Matters).
 func (m *Reports) Step(from, by int, toMilestone bool) int {
 	to := from + by
 	for toMilestone && to > 0 && to < m.Total() && !m.account().Recording.Moments[to-1].Mark.Matters() {
@@ -199,8 +200,8 @@ func (m *Reports) Step(from, by int, toMilestone bool) int {
 	return min(max(to, 0), m.Total())
 }
 
-// EventOf returns the event that a passage of the report is about, or 0 if there is none. A title
-// stands for the sentences below it. Passages count from 1.
+// EventOf returns the event that a passage is about, or 0 if there is none. For an incident's title, it uses the
+// sentences below the title. Passages are numbered from 1.
 func (m *Reports) EventOf(passage int) int {
 	report := m.Report()
 	for i := passage - 1; i < len(report) && (i == passage-1 || report[i].Kind == recording.Sentence); i++ {
@@ -214,8 +215,9 @@ func (m *Reports) EventOf(passage int) int {
 	return 0
 }
 
-// FirstIncident returns the event that a cluster is named after. That is the one that the summary explains, or else the
-// first of all incidents, or the last event if there was no trouble.
+// FirstIncident returns the event of the main incident, which is the incident that the report's summary explains. If
+// there is no main incident, it returns the event of the earliest incident, or the last event if there are no
+// incidents.
 func (m *Reports) FirstIncident() int {
 	report, first := m.Report(), m.Total()
 	headline := slices.IndexFunc(report, func(p recording.Passage) bool { return len(p.Lines) > 0 })

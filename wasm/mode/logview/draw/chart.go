@@ -15,7 +15,7 @@ import (
 // The sizes in the report's chart, in CSS pixels.
 const (
 	chartWidthDefault  = 1200 // until the browser has measured it
-	chartWidthNarrow   = 600  // below this, the name of a row stands above it
+	chartWidthNarrow   = 600  // in a narrower chart, a row's name is drawn above the row
 	chartLetterWidth   = 7.4
 	chartNameWidthMax  = 240
 	chartShapeWidthMin = 3
@@ -26,7 +26,7 @@ type chartLayout struct {
 	*recording.Chart
 	left, right, rowHeight float64
 	narrow                 bool
-	labels                 []stage.Box // the room that labels have taken
+	labels                 []stage.Box // the areas of the labels placed so far
 }
 
 func newChartLayout(m *app.Model) *chartLayout {
@@ -51,7 +51,7 @@ func (c *chartLayout) x(at core.Time) float64 {
 	return c.left + (c.right-c.left)*float64(at-c.From)/float64(c.To-c.From)
 }
 
-// y returns the middle of a row. The row after the last one is the time axis.
+// y returns the vertical centre of a row. Row len(c.Rows) is the time axis.
 func (c *chartLayout) y(row int) float64 {
 	if row == len(c.Rows) {
 		return c.y(row-1) + 28
@@ -59,7 +59,8 @@ func (c *chartLayout) y(row int) float64 {
 	return c.rowHeight*float64(row+1) - 8
 }
 
-// gapLabelY returns the middle of the label of a time without a leader. In a narrow chart, it would leave no room for the times.
+// gapLabelY returns the vertical centre of the labels for periods without a leader. They are on the time axis, except
+// in a narrow chart, where they go below it to leave room for the times.
 func (c *chartLayout) gapLabelY() float64 {
 	if c.narrow {
 		return c.y(len(c.Rows)) + 18
@@ -67,7 +68,7 @@ func (c *chartLayout) gapLabelY() float64 {
 	return c.y(len(c.Rows))
 }
 
-// drawChart draws the timeline of the report, and the moment that the picture of the cluster shows.
+// drawChart draws the report's timeline, with a vertical line at the moment that the picture of the cluster shows.
 func drawChart(b *ui.Builder, m *app.Model) {
 	c := newChartLayout(m)
 	if len(c.Rows) == 0 {
@@ -125,7 +126,8 @@ var shapeClasses = [...]string{
 	recording.Sign: "sign", recording.Failure: "failure", recording.Tick: "round",
 }
 
-// shapePath returns the outline of a shape: a cross for a failure, a diamond for a sign, and otherwise its box.
+// shapePath returns the SVG path of a shape: a cross for a failed request, a diamond for a log line that shows a known
+// cause, and otherwise a rectangle.
 func shapePath(kind recording.ShapeKind, box stage.Box) string {
 	top, corner := ui.PathThrough(stage.Pixel{X: box.Left, Y: box.Top}), 0.0
 	switch kind {
@@ -142,7 +144,8 @@ func shapePath(kind recording.ShapeKind, box stage.Box) string {
 		"q0 " + r + "-" + r + " " + r + "h-" + width + "q-" + r + " 0-" + r + "-" + r + "z"
 }
 
-// drawLabel draws the first of a shape's labels that has room: inside a leadership or an absence, and above other shapes in a row.
+// drawLabel draws the first of a shape's alternative labels that fits. The label goes inside the bar of a Leadership or
+// an Absence, and above any other shape in a row.
 func (c *chartLayout) drawLabel(b *ui.Builder, parent, key string, s *recording.Shape, shape stage.Box) {
 next:
 	for _, label := range s.Labels {

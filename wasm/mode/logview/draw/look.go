@@ -17,7 +17,8 @@ var logsTabs = []ui.Tab{
 	{ID: panels.TabWhy, Label: "What changed"},
 }
 
-// Look returns what the logs of a real cluster show. The report fills the page, and the other tabs look closer at one moment.
+// Look returns the look of the mode for reading logs. The Report tab fills the page, and the other tabs show the
+// details of one moment.
 func Look(m *app.Model) ui.Look {
 	look := ui.UsualLook(m)
 	look.Parts &^= ui.PartStory | ui.PartReference | ui.PartRequests | ui.PartCard | ui.PartDiagram

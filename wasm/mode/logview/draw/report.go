@@ -64,10 +64,11 @@ func drawReportBar(b *ui.Builder, m *app.Model) {
 	b.ActionButton(buttons, m, action.CloseLogs, "Close")
 }
 
-// verdictLengthLong is the number of bytes above which a verdict gets smaller type.
+// verdictLengthLong is the number of bytes above which a verdict gets a smaller font.
 const verdictLengthLong = 110
 
-// drawReportSummary draws the verdict, then the sentences that have a status, and then the others.
+// drawReportSummary draws the verdict, then the summary's sentences that are marked as working or as a risk, and then
+// its other sentences.
 func drawReportSummary(b *ui.Builder, m *app.Model, passages recording.Report) {
 	const summaryKey = "report.summary"
 	b.Add("report.top", summaryKey, "div", "class", "finding", "translate", "no")
@@ -117,7 +118,7 @@ func drawAdvice(b *ui.Builder, passages recording.Report) {
 	}
 }
 
-// cutSentence cuts a text after its first sentence. A full stop between backticks ends no sentence.
+// cutSentence splits text after its first sentence. It ignores full stops between backticks.
 func cutSentence(text string) (first, rest string) {
 	for i := range len(text) {
 		if strings.HasPrefix(text[i:], ". ") && strings.Count(text[:i], "`")%2 == 0 {
@@ -127,14 +128,14 @@ func cutSentence(text string) (first, rest string) {
 	return text, ""
 }
 
-// drawSections draws the passages from an index on: the incidents, and then the other sections.
+// drawSections draws the passages starting at index from: the incidents, and then the other sections.
 func drawSections(b *ui.Builder, m *app.Model, from int) {
 	report, section, opened := m.LogView.Report(), "report.rest", false
 	for i := from; i < len(report); i++ {
 		p, key := report[i], passageKey(report[i], i+1)
 		switch p.Kind {
 		case recording.Section:
-			if i+1 == len(report) || report[i+1].Kind != recording.Incident { // The incidents are the evidence, and need no other title.
+			if i+1 == len(report) || report[i+1].Kind != recording.Incident { // Omit the section title above the incidents, which have their own.
 				section = b.Add("report.rest", key, "div", "class", "section")
 				b.Text(section, key+".title", "h3", p.Text)
 			}
@@ -152,7 +153,8 @@ func drawSections(b *ui.Builder, m *app.Model, from int) {
 	}
 }
 
-// drawIncident draws the row of the incident that the passages begin with, and returns the element for its sentences.
+// drawIncident draws the title row of the incident at passages[0], and returns the key of the element that will hold
+// its sentences.
 func drawIncident(b *ui.Builder, passages recording.Report, number int, opened bool) string {
 	p, key, lines := passages[0], passageKey(passages[0], number), 0
 	for i := 1; i < len(passages) && passages[i].Kind == recording.Sentence; i++ {
@@ -174,8 +176,8 @@ func drawIncident(b *ui.Builder, passages recording.Report, number int, opened b
 	return b.Add(row, key+".sentences", "div", "class", "sentences")
 }
 
-// passageKey returns the key of a passage's element. It has the kind, because a key must not move to another group when another
-// report opens.
+// passageKey returns the key of a passage's element. The key includes the passage's kind, because different kinds are
+// drawn in different groups, and a key must not move to another group when another report opens.
 func passageKey(p recording.Passage, number int) string {
 	return "report." + strconv.Itoa(number) + "." + strconv.Itoa(int(p.Kind))
 }
@@ -210,7 +212,8 @@ func drawPassageLinks(b *ui.Builder, parent string, number int, p recording.Pass
 	link(p.Script, "Try it in a simulation", action.SimulateElection, "")
 }
 
-// longCommandBytes is the length from which a command fills whole lines, so that a full stop after it would begin the next one.
+// longCommandBytes is the length above which a command fills whole lines. drawTextWithCode drops the full stop after
+// such a command, because it would appear at the start of the next line.
 const longCommandBytes = 120
 
 // drawTextWithCode adds an element with text, in which the parts between backticks are set as code.
@@ -232,8 +235,8 @@ func drawTextWithCode(b *ui.Builder, parent, key, tag, text string, pairs ...str
 // quotedLinesMax limits the lines that are shown for one sentence.
 const quotedLinesMax = 12
 
-// drawQuotes quotes the lines that prove a passage, if the user has asked for them. A sentence of an incident otherwise shows
-// the message of its first line.
+// drawQuotes draws the log lines that a passage cites, if the user has expanded the passage. For a collapsed sentence
+// of an incident, it draws only the first line, starting at its "msg" field if it has one.
 func drawQuotes(b *ui.Builder, m *app.Model, parent string, number int) {
 	p := m.LogView.Report()[number-1]
 	key, open := passageKey(p, number), m.LogView.Passage == number
