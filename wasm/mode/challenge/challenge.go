@@ -17,7 +17,7 @@ import (
 type Model struct {
 	Player string // the name that the player gives in a result
 
-	quizzesStarted uint64                  // since the page loaded; gives each quiz a different seed
+	quizzesStarted uint64                  // counts quizzes since the page loaded, to vary their seeds
 	recentAttempts []*session.SavedAttempt // attempts closed since the page loaded, newest first
 	deadEnd        deadEnd                 // the search for the losing move in the open challenge
 

@@ -19,7 +19,8 @@ type Row struct {
 	key   string // see Mode.Letter
 }
 
-// moveKeys are the letters that can be assigned to rows as keyboard shortcuts.
+// moveKeys are the letters that can be assigned to rows as keyboard shortcuts, because they have no other use in a
+// challenge.
 const moveKeys = "abcdefjkpqrtuwx"
 
 // PieceOf returns the node or message at which a move is offered; the zero value if it concerns the whole cluster.
@@ -27,8 +28,8 @@ func PieceOf(move challenge.Move) panels.Selection {
 	return panels.Selection{Node: move.Node, Message: move.Message}
 }
 
-// arrangeRows groups moves into rows, and assigns the rows' letters. Rows for messages come first, then rows for nodes,
-// and then the remaining moves for the whole cluster.
+// arrangeRows groups moves into rows, and assigns the rows' letters. Moves that deliver many messages at once come
+// first, then the rows for messages, then those for nodes, and then the remaining moves for the whole cluster.
 func arrangeRows(moves []challenge.Move) (rows []Row) {
 	places := map[panels.Selection]int{}
 	for _, move := range moves {

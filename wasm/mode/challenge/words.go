@@ -26,8 +26,9 @@ type Summary struct {
 const storyItemsMax = 3
 
 // summarise sets Mode.Summary, which explains one event of the last move. For a move on a piece, that is the first
-// event, since the others only follow from it. For a move on the whole cluster, keyEvent chooses the event. An event in
-// which a rule was ignored, or in a replay was enforced, takes precedence over both.
+// event, since the others only follow from it. For a move on the whole cluster, keyEvent chooses the event. But if the
+// move contains the first event in which a driver broke a rule (Attempt.Mistake), that event is explained instead. In a
+// replay with every rule on, the same applies to the first event that goes differently.
 func (m *Model) summarise() error {
 	s, h := m.Mode(), m.session.History()
 	a := s.Shown()
@@ -53,7 +54,7 @@ func (m *Model) summarise() error {
 		case item.VoteChanged: // Sentence already describes the vote.
 		case item.Event < key:
 			s.Summary.Earlier = append(s.Summary.Earlier, text)
-		case item.Event > key || item.Deed == "": // Sentence already describes the player's own action.
+		case item.Event > key || item.Deed == "": // Omit the player's own action, which Sentence describes.
 			s.Summary.News = append(s.Summary.News, text)
 		}
 	}

@@ -122,8 +122,9 @@ func drawReasons(b *ui.Builder, parent string, s *game.Mode) {
 	b.Text(parent, "challenge.every", "p", "Every challenge offers this answer, even one that can be solved.", "class", "how")
 }
 
-// drawFooter draws the buttons at the bottom of the column. Undo is followed by Hint and "This is impossible" while the
-// player's attempt is unsolved, and otherwise by the button that continues. The list of reasons has its own buttons.
+// drawFooter draws the buttons at the bottom of the column. While the player's own unsolved attempt is shown, Undo is
+// followed by Hint (if the challenge has hints) and "This is impossible". Otherwise it is followed by the button that
+// continues. The list of reasons has its own buttons.
 func drawFooter(b *ui.Builder, m *app.Model, s *game.Mode) {
 	row := b.Add(ui.RootChallengeFoot, "challenge.footer", "div", "class", "footer")
 	if s.Claiming {

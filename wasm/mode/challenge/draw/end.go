@@ -177,8 +177,8 @@ func drawNameWarning(b *ui.Builder, parent string, m *app.Model, isWarned bool) 
 		"role", "status", "data-testid", "result-warning")
 }
 
-// solvedHeading returns the heading of a solved attempt, and its CSS class. A handed-in result gets the heading won
-// only if its copy of the challenge is known to be genuine.
+// solvedHeading returns the heading of a solved attempt, and its CSS class. won is the usual heading. A handed-in
+// result gets that heading only if its copy of the challenge is known to be genuine.
 func solvedHeading(s *game.Mode, won say.Text) (text say.Text, class string) {
 	switch r := s.Result; {
 	case r == nil || r.Genuine:

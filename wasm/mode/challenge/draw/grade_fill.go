@@ -12,8 +12,8 @@ import (
 )
 
 // drawFills draws, for each challenge, a menu that chooses the column of the class list for its scores, and then a
-// status line. These come first in the dialog because filling in the class list is the safer choice: it keeps the
-// existing grades, whereas importing a new gradebook can erase them.
+// status line. These come first in the dialog because filling in the class list is the safer choice: it never erases a
+// grade, whereas importing a new gradebook can.
 func drawFills(b *ui.Builder, g *grades.Model) {
 	book, fills := g.Table.Gradebook, g.Table.Settings.Fills
 	b.Text("card", "fill.title", "p", "Fill in your own file", "class", "tally", "data-reveal", "yes")

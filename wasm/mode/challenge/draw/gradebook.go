@@ -46,7 +46,8 @@ func drawGradebook(b *ui.Builder, book *table.Gradebook) {
 	}
 	b.Add("gradebook.table", "gradebook.body", "tbody")
 	students := book.Students
-	if len(students) > gradeRowsMax { // Keep the rows to check: a CSV for the Canvas LMS lacks their notes.
+	if len(students) > gradeRowsMax {
+		// Show only the students who need checking, because a CSV for the Canvas LMS doesn't include their notes.
 		students = slices.DeleteFunc(slices.Clone(students), func(s table.Student) bool { return !s.NeedsLook })
 	}
 	students = students[:min(len(students), gradeRowsMax)]

@@ -106,7 +106,8 @@ func drawQuizQuestion(b *ui.Builder, parent string, index int, q challenge.Quest
 	}
 }
 
-// drawQuizMark draws the number of a question or a round. Once that is marked, it draws a tick or a cross instead.
+// drawQuizMark draws the number of a question or a round. If marked is set, the player has answered, so it draws a tick
+// or a cross instead.
 func drawQuizMark(b *ui.Builder, parent, number string, marked, right bool) {
 	if marked {
 		drawTick(b, parent, parent+".mark", ui.Either(right, "won", "lost"))

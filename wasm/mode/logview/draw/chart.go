@@ -144,8 +144,8 @@ func shapePath(kind recording.ShapeKind, box stage.Box) string {
 		"q0 " + r + "-" + r + " " + r + "h-" + width + "q-" + r + " 0-" + r + "-" + r + "z"
 }
 
-// drawLabel draws the first of a shape's alternative labels that fits. The label goes inside the bar of a Leadership or
-// an Absence, and above any other shape in a row.
+// drawLabel draws the first of a shape's alternative labels that fits. A Leadership or an Absence has its label inside
+// its bar, and a NoLeader period has it at gapLabelY. The other shapes in a row have their labels above them.
 func (c *chartLayout) drawLabel(b *ui.Builder, parent, key string, s *recording.Shape, shape stage.Box) {
 next:
 	for _, label := range s.Labels {
