@@ -18,7 +18,7 @@ func (m *Model) HasFinalVerdict(step int) bool {
 // recordVerdict records how the question at a step counts, if the lesson is a quiz and the question has no final verdict.
 func (m *Model) recordVerdict(step int, v course.Verdict) {
 	if m.IsQuiz() && !m.HasFinalVerdict(step) { // RecordVerdict checks this too, but only after we have read the storage.
-		m.readOtherTabs()
+		m.mergeOtherTabs()
 		m.course.RecordVerdict(m.Player().Lesson, m.Player().StepNames()[step-1], v)
 	}
 }
@@ -45,12 +45,12 @@ func (m *Model) skipRevealedQuestions(hasMoved bool) {
 // retakeQuiz opens the quiz at its first step, without any answers.
 func (m *Model) retakeQuiz() error {
 	quiz := m.Player().Lesson
-	m.readOtherTabs()
+	m.mergeOtherTabs()
 	m.course.StartAttempt(quiz)
 	err := m.OpenAt(course.Place{Name: quiz, Link: true})
 	m.Mode().focusAt = m.Player().Cursor()
 	return err
 }
 
-// readOtherTabs takes over the attempts and verdicts that other tabs have stored.
-func (m *Model) readOtherTabs() { m.course.MergeAchievements(m.window.Read(settings.ProgressKey)) }
+// mergeOtherTabs takes over the attempts and verdicts that other tabs have stored.
+func (m *Model) mergeOtherTabs() { m.course.MergeAchievements(m.window.Read(settings.ProgressKey)) }

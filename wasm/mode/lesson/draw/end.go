@@ -71,9 +71,9 @@ func whatComesNext(m *app.Model) say.Text {
 	return say.Fill("Next: “{lesson}”.", p.NextTitle)
 }
 
-// otherWayOn returns the action next to the big button, which is main, at the end of a lesson that has a challenge: one of them
+// secondaryEndAction returns the action next to the big button, which is main, at the end of a lesson that has a challenge: one of them
 // leads to the challenge, and the other to the next lesson.
-func otherWayOn(m *app.Model, main action.ID) []action.ID {
+func secondaryEndAction(m *app.Model, main action.ID) []action.ID {
 	switch {
 	case main == action.OpenChallenge && ui.IsEnabled(m, action.OpenNextLesson):
 		return []action.ID{action.OpenNextLesson}

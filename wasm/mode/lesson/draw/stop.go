@@ -22,8 +22,8 @@ func drawPresentedStop(b *ui.Builder, m *app.Model, parent string, stop card.Sto
 	b.Text(parent, "lesson.stop", "p", text, "data-names", ui.NamesIn(m, text), "data-testid", "lesson-stop")
 }
 
-// timingAtRest returns the milliseconds that decided the stop at which the picture rests, or "".
-func timingAtRest(b *ui.Builder, m *app.Model) say.Text {
+// stopTiming returns the milliseconds that decided the stop at which the picture rests, or "".
+func stopTiming(b *ui.Builder, m *app.Model) say.Text {
 	stops, current := m.Cards.Stops()
 	if current < 0 || m.Lessons.Playback().Active() || b.Look.IsAsking { // During a question, they might give the answer away.
 		return ""

@@ -34,8 +34,8 @@ func drawTry(b *ui.Builder, m *app.Model, parent string, step int, try *player.T
 			"aria-keyshortcuts", strconv.Itoa(i+1),
 			"aria-pressed", strconv.FormatBool(i == try.Shown))
 		b.Text(button, button+".text", "span", ui.Spaced(o.Text))
-		isToCome := i == try.Shown && isPlaying || i > try.Shown && m.Appearance.Presenting
-		if o.Result != "" && !isToCome {
+		hidesResult := i == try.Shown && isPlaying || i > try.Shown && m.Appearance.Presenting
+		if o.Result != "" && !hidesResult {
 			b.Text(button, button+".result", "small", o.Result, "data-testid", "lesson-result")
 		}
 	}
@@ -50,8 +50,8 @@ func drawTry(b *ui.Builder, m *app.Model, parent string, step int, try *player.T
 	}
 }
 
-// ownLabel returns the words of a button that leads on, if they differ from its usual ones; otherwise "".
-func ownLabel(m *app.Model, id action.ID) say.Text {
+// specialLabel returns the words of a button that leads on, if they differ from its usual ones; otherwise "".
+func specialLabel(m *app.Model, id action.ID) say.Text {
 	try := m.Lessons.Try()
 	next, hasNext := m.Lessons.NextOption()
 	switch {

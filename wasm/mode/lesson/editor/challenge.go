@@ -6,8 +6,8 @@ import (
 	"glassraft/core/script"
 )
 
-// allowedCommand returns the part of a line with allow that is a command. It returns any other line as it is.
-func allowedCommand(line string) string {
+// trimAllowPrefix returns the part of a line with allow that is a command. It returns any other line as it is.
+func trimAllowPrefix(line string) string {
 	command, is := strings.CutPrefix(line, "allow ")
 	if !is {
 		return line

@@ -22,11 +22,11 @@ type Report struct {
 }
 
 // IsChecking reports whether the text is a lesson or a challenge that Report is not about yet.
-func (m *Model) IsChecking() bool { return m.teaches() && m.Report.text != m.Text }
+func (m *Model) IsChecking() bool { return m.isLessonOrChallenge() && m.Report.text != m.Text }
 
 // Check has the worker check the text if that is due, and stops a check that is out of date.
 func (m *Model) Check() {
-	if m.Settled.File == nil || m.Error == "" && !m.teaches() {
+	if m.Settled.File == nil || m.Error == "" && !m.isLessonOrChallenge() {
 		m.Report = Report{}
 	}
 	due := ""

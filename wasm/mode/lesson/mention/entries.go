@@ -21,13 +21,13 @@ func (w words) entries(kind Kind, f *view.Frame) []Entry {
 	mark := func(entries []Entry) {
 		named = true
 		for _, e := range entries {
-			found = add(found, e)
+			found = appendUnique(found, e)
 		}
 	}
 	for i := range w {
 		if indexes := w.indexes(i); len(indexes) > 0 {
 			mark(columns(indexes, f))
-		} else if label, is := w.write(i); is && !w.is(i-1, "(") { // In "entry 3 (x=5)", the index says it all.
+		} else if label, is := w.writeLabel(i); is && !w.is(i-1, "(") { // In "entry 3 (x=5)", the index says it all.
 			mark(onlyEntry(f, func(e *view.Entry) bool { return e.Kind == view.KindRequest && e.Label == label }))
 		} else if term, is := w.termOfEntry(i); is {
 			mark(onlyEntry(f, func(e *view.Entry) bool { return e.ID.Term == term }))
@@ -38,7 +38,7 @@ func (w words) entries(kind Kind, f *view.Frame) []Entry {
 	}
 	var indexes []core.Index
 	for _, e := range found {
-		indexes = add(indexes, e.Index)
+		indexes = appendUnique(indexes, e.Index)
 	}
 	if len(indexes) > indexesMax {
 		return nil
@@ -71,8 +71,8 @@ func (w words) indexes(i int) []core.Index {
 	return list
 }
 
-// write returns the label of the write in a phrase that starts at the i-th word: "x = 5", "set x to 5" or "set x 5".
-func (w words) write(i int) (label string, is bool) {
+// writeLabel returns the label of the write in a phrase that starts at the i-th word: "x = 5", "set x to 5" or "set x 5".
+func (w words) writeLabel(i int) (label string, is bool) {
 	switch {
 	case w.is(i+1, "="):
 		return w.at(i) + "=" + w.at(i+2), true

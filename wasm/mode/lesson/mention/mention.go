@@ -49,7 +49,7 @@ func Names(text string, f *view.Frame) (nodes []core.NodeID, terms []core.Term) 
 	w := split(text)
 	for i := range w {
 		if n, is := w.number(i + 1); is && w.is(i, "term") {
-			terms = add(terms, core.Term(n))
+			terms = appendUnique(terms, core.Term(n))
 		}
 	}
 	return w.nodes(f), terms
@@ -73,7 +73,7 @@ func (w words) nodes(f *view.Frame) []core.NodeID {
 	for i := range w {
 		if id, is := w.node(i); is {
 			if n, exists := f.Node(id); exists && n.Name == w[i] { // The nodes of a real cluster have other names.
-				ids = add(ids, id)
+				ids = appendUnique(ids, id)
 			}
 		}
 	}

@@ -22,16 +22,16 @@ func (w words) messages(kind Kind, f *view.Frame) []core.MsgID {
 			if messageType == "" || !s.mayBeInFlight(i, kind) {
 				continue
 			}
-			sender, toAll := s.owner(i), s.is(i, "votes")
+			sender, toAll := s.possessor(i), s.is(i, "votes")
 			for j := range f.Messages {
 				v := &f.Messages[j]
 				switch {
 				case v.Type != messageType, v.Reject && !strings.HasPrefix(s[i], "Msg"):
 				case kind == Explanation && v.Sent != f.Now && !v.Held:
 				case sender != 0 && v.From != sender:
-				case !connects(v, nodes, all) && !(toAll && slices.Contains(nodes, v.From)):
+				case !matchesNodes(v, nodes, all) && !(toAll && slices.Contains(nodes, v.From)):
 				default:
-					found = add(found, v.ID)
+					found = appendUnique(found, v.ID)
 				}
 			}
 		}
@@ -48,9 +48,9 @@ func (w words) mayBeInFlight(i int, kind Kind) bool {
 	return !w.is(i+1, "arrived", "came", "told", "reached", "never") && !w.is(i-1, "one", "last", "each", "every") && !w.is(i-2, "each", "every")
 }
 
-// connects reports whether a message fits the nodes of a sentence. A single node is at either end. Several include the
+// matchesNodes reports whether a message fits the nodes of a sentence. A single node is at either end. Several include the
 // receiver, and the sender may be an "it" that the rest of the text names.
-func connects(v *view.Message, inSentence, inText []core.NodeID) bool {
+func matchesNodes(v *view.Message, inSentence, inText []core.NodeID) bool {
 	switch len(inSentence) {
 	case 0:
 		return true
@@ -105,8 +105,8 @@ func (w words) endsRequestForVotes(i int) bool {
 		w[:i].has("ask", "asks", "asking", "request", "requests")
 }
 
-// owner returns the node in a phrase such as "S3's acknowledgement" or "S1's append request" that ends at the i-th word, or 0.
-func (w words) owner(i int) core.NodeID {
+// possessor returns the node in a phrase such as "S3's acknowledgement" or "S1's append request" that ends at the i-th word, or 0.
+func (w words) possessor(i int) core.NodeID {
 	for _, at := range []int{i - 3, i - 4} {
 		if id, is := w.node(at); is && w.is(at+1, "'") {
 			return id

@@ -93,8 +93,8 @@ func parseNumber(word string) (uint64, bool) {
 	return n, err == nil
 }
 
-// add appends a value unless the list has it.
-func add[T comparable](list []T, value T) []T {
+// appendUnique appends a value unless the list has it.
+func appendUnique[T comparable](list []T, value T) []T {
 	if slices.Contains(list, value) {
 		return list
 	}

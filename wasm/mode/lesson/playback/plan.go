@@ -39,9 +39,9 @@ const (
 func New(run *history.History, from, to history.EventID) Model {
 	var p Model
 	for id := to; run.Depth(id) > run.Depth(from); id = run.Parent(id) {
-		p.keyframes = append(p.keyframes, keyframe{event: id, now: run.Time(id)})
+		p.keyframes = append(p.keyframes, keyframe{event: id, virtualTime: run.Time(id)})
 		if run.Parent(id) == from {
-			p.keyframes = append(p.keyframes, keyframe{event: from, now: run.Time(from)})
+			p.keyframes = append(p.keyframes, keyframe{event: from, virtualTime: run.Time(from)})
 			slices.Reverse(p.keyframes)
 			p.highlight = mostImportant(run, p.keyframes[1:])
 			p.schedule(p.findGaps(run))
@@ -52,8 +52,8 @@ func New(run *history.History, from, to history.EventID) Model {
 }
 
 // mostImportant returns the most important event, or the last of them if there are several.
-func mostImportant(run *history.History, keyframes []keyframe) (turn history.EventID) {
-	most := 0
+func mostImportant(run *history.History, keyframes []keyframe) (best history.EventID) {
+	bestRank := 0
 	for _, s := range keyframes {
 		rank, mark := 0, run.Mark(s.event)
 		switch {
@@ -66,11 +66,11 @@ func mostImportant(run *history.History, keyframes []keyframe) (turn history.Eve
 		case !run.Silent(s.event):
 			rank = 1
 		}
-		if rank >= most {
-			turn, most = s.event, rank
+		if rank >= bestRank {
+			best, bestRank = s.event, rank
 		}
 	}
-	return turn
+	return best
 }
 
 // gap requires a minimum time between the starts of two keyframes, which are given by index.
@@ -96,7 +96,7 @@ func (p *Model) findGaps(run *history.History) (gaps []gap) {
 		marks[i+1] = run.Mark(p.keyframes[i+1].event)
 		onlyHeartbeats = onlyHeartbeats && (!isNetworkDelivery(marks[i+1]) || isHeartbeat(marks[i+1]))
 	}
-	began, last, seen := run.Depth(p.keyframes[0].event), 0, map[eventClass]bool{}
+	startDepth, lastArrival, seen := run.Depth(p.keyframes[0].event), 0, map[eventClass]bool{}
 	for i, m := range marks {
 		if i > 1 && marks[i-1].IsTurningPoint() {
 			gaps = append(gaps, gap{i - 1, i, turningPointMs})
@@ -112,7 +112,7 @@ func (p *Model) findGaps(run *history.History) (gaps []gap) {
 			continue
 		default:
 			trip := flight{
-				sent:        max(m.SentDepth-began, 0),
+				sent:        max(m.SentDepth-startDepth, 0),
 				arrived:     i,
 				unimportant: seen[class] || isHeartbeat(m) && !onlyHeartbeats,
 			}
@@ -120,8 +120,8 @@ func (p *Model) findGaps(run *history.History) (gaps []gap) {
 			if trip.unimportant {
 				continue
 			}
-			gaps = append(gaps, gap{trip.sent, i, flightMs}, gap{last, i, arrivalGapMs})
-			last = i
+			gaps = append(gaps, gap{trip.sent, i, flightMs}, gap{lastArrival, i, arrivalGapMs})
+			lastArrival = i
 		}
 		seen[class] = true
 	}
@@ -160,7 +160,7 @@ func (p *Model) schedule(gaps []gap) {
 func (p *Model) scheduleAt(gaps []gap, pace float64) {
 	for i := 1; i < len(p.keyframes); i++ {
 		before, s := p.keyframes[i-1], &p.keyframes[i]
-		s.atMs = before.atMs + float64(s.now-before.now)/float64(core.Millisecond)*pace
+		s.atMs = before.atMs + float64(s.virtualTime-before.virtualTime)/float64(core.Millisecond)*pace
 		for ; len(gaps) > 0 && gaps[0].to == i; gaps = gaps[1:] {
 			s.atMs = max(s.atMs, p.keyframes[gaps[0].from].atMs+gaps[0].ms)
 		}

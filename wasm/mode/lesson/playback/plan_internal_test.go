@@ -83,7 +83,7 @@ func TestAPlaybackIsStretchedOrShortenedToFit(t *testing.T) {
 		"a lower pace keeps the gaps": {[2]core.Time{0, 200}, []gap{{0, 1, 700}}, [2]float64{700, 3900}},
 		"too many gaps":               {[2]core.Time{0, 0}, []gap{{0, 1, 2000}, {1, 2, 6000}}, [2]float64{1000, 4000}},
 	} {
-		p := Model{keyframes: []keyframe{{}, {now: row.nowMs[0] * core.Millisecond}, {now: row.nowMs[1] * core.Millisecond}}}
+		p := Model{keyframes: []keyframe{{}, {virtualTime: row.nowMs[0] * core.Millisecond}, {virtualTime: row.nowMs[1] * core.Millisecond}}}
 		p.schedule(row.gaps)
 		require.InDeltaSlice(t, row.want[:], []float64{p.keyframes[1].atMs, p.keyframes[2].atMs}, 1e-6, name)
 	}
@@ -92,7 +92,7 @@ func TestAPlaybackIsStretchedOrShortenedToFit(t *testing.T) {
 func TestAMessageFliesOnFromWhereItWas(t *testing.T) {
 	t.Parallel()
 	id := core.MsgID{From: 1, Seq: 1}
-	p := Model{keyframes: []keyframe{{now: 100}, {now: 200, atMs: 1000}}, flights: map[core.MsgID]flight{id: {arrived: 1}}, playedMs: 500}
+	p := Model{keyframes: []keyframe{{virtualTime: 100}, {virtualTime: 200, atMs: 1000}}, flights: map[core.MsgID]flight{id: {arrived: 1}}, playedMs: 500}
 	for name, row := range map[string]struct {
 		message view.Message
 		want    float64

@@ -15,17 +15,17 @@ type Model struct {
 	flights   map[core.MsgID]flight
 	highlight history.EventID
 
-	playedMs float64
-	rests    []int   // the indexes of the keyframes at which the playback rests, in order
-	passed   int     // the number of rests that it has left behind
-	restedMs float64 // how long it has rested at the next one
+	playedMs    float64
+	rests       []int   // the indexes of the keyframes at which the playback rests, in order
+	restsPassed int     // the number of rests that it has left behind
+	restedMs    float64 // how long it has rested at the next one
 }
 
 // keyframe says when the playback starts to show an event. It lasts until the next keyframe.
 type keyframe struct {
-	event history.EventID
-	now   core.Time
-	atMs  float64 // when the keyframe starts, in playback time
+	event       history.EventID
+	virtualTime core.Time
+	atMs        float64 // when the keyframe starts, in playback time
 }
 
 // flight describes a message that arrives during the playback.
@@ -51,7 +51,7 @@ func (p *Model) Advance(ms float64) {
 
 // RestAt makes the playback rest at some events. It ignores the last event, whose picture stays anyway.
 func (p *Model) RestAt(events []history.EventID) {
-	p.rests, p.passed = nil, 0
+	p.rests, p.restsPassed = nil, 0
 	for i := 1; i < len(p.keyframes)-1; i++ {
 		if slices.Contains(events, p.keyframes[i].event) {
 			p.rests = append(p.rests, i)
@@ -74,17 +74,17 @@ func (p *Model) rest() {
 
 // nextRestMs returns the time of the next rest, or of the end.
 func (p *Model) nextRestMs() float64 {
-	if p.passed == len(p.rests) {
+	if p.restsPassed == len(p.rests) {
 		return p.TotalMs()
 	}
-	return p.keyframes[p.rests[p.passed]].atMs
+	return p.keyframes[p.rests[p.restsPassed]].atMs
 }
 
 // IsResting reports whether the playback is at a rest.
-func (p *Model) IsResting() bool { return p.passed < len(p.rests) && p.playedMs >= p.nextRestMs() }
+func (p *Model) IsResting() bool { return p.restsPassed < len(p.rests) && p.playedMs >= p.nextRestMs() }
 
 // LeaveRest ends the rest at which the playback is.
-func (p *Model) LeaveRest() { p.passed, p.restedMs = p.passed+1, 0 }
+func (p *Model) LeaveRest() { p.restsPassed, p.restedMs = p.restsPassed+1, 0 }
 
 // SkipToRest goes to the next rest, or to the end.
 func (p *Model) SkipToRest() { p.playedMs = p.nextRestMs() }
@@ -97,15 +97,15 @@ func (p *Model) SkipTo(event history.EventID) {
 	}
 	index := slices.IndexFunc(p.keyframes, func(k keyframe) bool { return k.event == event })
 	p.playedMs = p.keyframes[index].atMs
-	p.passed = sort.SearchInts(p.rests, index+1)
+	p.restsPassed = sort.SearchInts(p.rests, index+1)
 }
 
 // BackToRest goes back to the last rest that the playback has left, and reports whether there is one.
 func (p *Model) BackToRest() bool {
-	if p.passed == 0 {
+	if p.restsPassed == 0 {
 		return false
 	}
-	p.passed, p.restedMs = p.passed-1, 0
+	p.restsPassed, p.restedMs = p.restsPassed-1, 0
 	p.SkipToRest()
 	return true
 }
@@ -113,18 +113,18 @@ func (p *Model) BackToRest() bool {
 // StartAt starts the playback at a time between two events. The page's clock already shows that time, and must not jump backwards.
 func (p *Model) StartAt(at core.Time) {
 	for i := range p.keyframes {
-		p.keyframes[i].now = max(p.keyframes[i].now, at)
+		p.keyframes[i].virtualTime = max(p.keyframes[i].virtualTime, at)
 	}
 }
 
 // End goes to the end of the playback.
-func (p *Model) End() { p.playedMs, p.passed = p.TotalMs(), len(p.rests) }
+func (p *Model) End() { p.playedMs, p.restsPassed = p.TotalMs(), len(p.rests) }
 
 // next returns the index of the next keyframe.
 func (p *Model) next() int {
 	next := sort.Search(len(p.keyframes), func(i int) bool { return p.keyframes[i].atMs > p.playedMs })
-	if p.passed < len(p.rests) { // Several keyframes can start at the time of a rest.
-		return min(next, p.rests[p.passed]+1)
+	if p.restsPassed < len(p.rests) { // Several keyframes can start at the time of a rest.
+		return min(next, p.rests[p.restsPassed]+1)
 	}
 	return next
 }
@@ -144,12 +144,12 @@ func (p *Model) Highlight() history.EventID { return p.highlight }
 // Clock returns the virtual time to show.
 func (p *Model) Clock() core.Time {
 	next := p.next()
-	is := p.keyframes[next-1]
-	if next == len(p.keyframes) || p.playedMs == is.atMs {
-		return is.now
+	current := p.keyframes[next-1]
+	if next == len(p.keyframes) || p.playedMs == current.atMs {
+		return current.virtualTime
 	}
-	then := p.keyframes[next]
-	return is.now + core.Time(float64(then.now-is.now)*(p.playedMs-is.atMs)/(then.atMs-is.atMs))
+	following := p.keyframes[next]
+	return current.virtualTime + core.Time(float64(following.virtualTime-current.virtualTime)*(p.playedMs-current.atMs)/(following.atMs-current.atMs))
 }
 
 // FlightProgress returns how far a message has travelled, from 0 to 1. It returns false for a message that
@@ -160,7 +160,7 @@ func (p *Model) FlightProgress(m *view.Message) (fraction float64, arrives bool)
 		return 0, false
 	}
 	leaves, arrival := p.keyframes[trip.sent].atMs, p.keyframes[trip.arrived].atMs
-	if began := p.keyframes[0].now; m.Sent < began && began < m.Due {
+	if began := p.keyframes[0].virtualTime; m.Sent < began && began < m.Due {
 		fraction = float64(began-m.Sent) / float64(m.Due-m.Sent)
 	}
 	return min(fraction+(1-fraction)*(p.playedMs-leaves)/max(arrival-leaves, 1), 1), true

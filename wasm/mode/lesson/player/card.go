@@ -40,7 +40,7 @@ func (p *Model) CardScope() card.Scope {
 
 // OwnCardScope is like CardScope, for the events since the user left the script.
 func (p *Model) OwnCardScope() card.Scope {
-	return card.Scope{Kind: card.OfStep, From: p.branch, To: p.place, WithLogs: p.Topics().Logs}
+	return card.Scope{Kind: card.OfStep, From: p.branchPoint, To: p.historyAt, WithLogs: p.Topics().Logs}
 }
 
 // Show returns what the author wants the current step and its options to show, or false if that is left to the run.

@@ -75,7 +75,7 @@ func (p *Model) Task() Task {
 	t := Task{
 		Goals:     p.task.goals,
 		HintsLeft: len(p.task.hints) - p.task.hintsShown,
-		TooEarly:  p.branch != p.endEvent(p.Len()),
+		TooEarly:  p.branchPoint != p.endEvent(p.Len()),
 	}
 	if p.task.hintsShown > 0 {
 		t.Hint = p.task.hints[p.task.hintsShown-1]
@@ -99,8 +99,8 @@ func (p *Model) TrackGoals() {
 		return
 	}
 	h, t, start := p.History(), &p.task, p.endEvent(p.Len())
-	target, seen := p.place, t.at
-	if p.branch != start {
+	target, seen := p.historyAt, t.at
+	if p.branchPoint != start {
 		target = start
 	}
 	if seen == history.Start {
@@ -126,7 +126,7 @@ func (p *Model) TrackGoals() {
 	for i := len(unseen) - 1; i >= 0 && !goals.Met() && !goals.Broken() && h.Seek(unseen[i]) == nil; i-- {
 		goals = goals.After(h, h.Depth(unseen[i]))
 	}
-	_ = h.Seek(p.place)
+	_ = h.Seek(p.historyAt)
 
 	for i, g := range goals {
 		if g.Decided != t.goals[i].Decided {

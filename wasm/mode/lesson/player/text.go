@@ -128,28 +128,28 @@ type DiffLine struct {
 const diffCellsMax = 4_000_000
 
 // diffLines returns a minimal line diff of two texts.
-func diffLines(was, is []string) []DiffLine {
+func diffLines(stated, actual []string) []DiffLine {
 	var diff []DiffLine
-	for len(was) > 0 && len(is) > 0 && was[0] == is[0] {
-		diff = append(diff, DiffLine{' ', was[0]})
-		was, is = was[1:], is[1:]
+	for len(stated) > 0 && len(actual) > 0 && stated[0] == actual[0] {
+		diff = append(diff, DiffLine{' ', stated[0]})
+		stated, actual = stated[1:], actual[1:]
 	}
 	var tail []DiffLine
-	for len(was) > 0 && len(is) > 0 && was[len(was)-1] == is[len(is)-1] {
-		tail = append([]DiffLine{{' ', was[len(was)-1]}}, tail...)
-		was, is = was[:len(was)-1], is[:len(is)-1]
+	for len(stated) > 0 && len(actual) > 0 && stated[len(stated)-1] == actual[len(actual)-1] {
+		tail = append([]DiffLine{{' ', stated[len(stated)-1]}}, tail...)
+		stated, actual = stated[:len(stated)-1], actual[:len(actual)-1]
 	}
-	common := lcsTable(was, is)
-	for i, j := 0, 0; i < len(was) || j < len(is); {
+	common := lcsTable(stated, actual)
+	for i, j := 0, 0; i < len(stated) || j < len(actual); {
 		switch {
-		case common != nil && i < len(was) && j < len(is) && was[i] == is[j]:
-			diff = append(diff, DiffLine{' ', was[i]})
+		case common != nil && i < len(stated) && j < len(actual) && stated[i] == actual[j]:
+			diff = append(diff, DiffLine{' ', stated[i]})
 			i, j = i+1, j+1
-		case i < len(was) && (j == len(is) || common == nil || common[i+1][j] >= common[i][j+1]):
-			diff = append(diff, DiffLine{'-', was[i]})
+		case i < len(stated) && (j == len(actual) || common == nil || common[i+1][j] >= common[i][j+1]):
+			diff = append(diff, DiffLine{'-', stated[i]})
 			i++
 		default:
-			diff = append(diff, DiffLine{'+', is[j]})
+			diff = append(diff, DiffLine{'+', actual[j]})
 			j++
 		}
 	}

@@ -16,10 +16,10 @@ const (
 // break, becomes a note for the speaker; the caption below the picture still shows it.
 func (w *writer) writeText(headline, sentence say.Text) {
 	var paragraphs []string
-	if slices.Contains(w.reasons, sentence) {
+	if slices.Contains(w.usedSentences, sentence) {
 		sentence = ""
 	}
-	w.reasons = append(w.reasons, sentence)
+	w.usedSentences = append(w.usedSentences, sentence)
 	w.lines = append(w.lines, "")
 	for _, text := range []say.Text{say.Fill("{text}.", headline), sentence} {
 		switch shown := say.Shown(text); {
