@@ -6,7 +6,8 @@ import (
 	"glassraft/wasm/picture/card"
 )
 
-// CardScope says what the stops and the card of the current step are about. A step without events keeps those of the one before.
+// CardScope returns the range of events from which the current step's stops and card are chosen, with the author's
+// settings for them. A step without events inherits the range of the step before.
 func (p *Model) CardScope() card.Scope {
 	scope := card.Scope{Kind: card.OfStep, To: p.CursorEvent(), WithLogs: p.Topics().Logs}
 	show, hasShow := p.Show()
@@ -26,7 +27,7 @@ func (p *Model) CardScope() card.Scope {
 	for step := max(p.lastStepWithEvents(), 1); step <= p.Step(); step++ {
 		chosen, _, has := Direction[script.Card](p, step)
 		if has {
-			scope.NoCard = chosen.Node == 0 // Without the card, the rest of its picture stays.
+			scope.NoCard = chosen.Node == 0 // "card none" hides only the card.
 		}
 		if chosen.Node != 0 {
 			scope.Node, scope.Topic, scope.LooksBack = chosen.Node, chosen.Kind, step > p.lastStepWithEvents()
@@ -34,7 +35,7 @@ func (p *Model) CardScope() card.Scope {
 		}
 	}
 	scope.NoMarks = hidesMarks
-	scope.NoStops = p.hasOpenTry() // The options need the room.
+	scope.NoStops = p.hasOpenTry() // The try's options need the space.
 	return scope
 }
 
@@ -43,7 +44,8 @@ func (p *Model) OwnCardScope() card.Scope {
 	return card.Scope{Kind: card.OfStep, From: p.branchPoint, To: p.historyAt, WithLogs: p.Topics().Logs}
 }
 
-// Show returns what the author wants the current step and its options to show, or false if that is left to the run.
+// Show returns the "show" command that applies to the current step and its try, or false if there is none. A step
+// without events inherits the command from the step before.
 func (p *Model) Show() (script.Show, bool) {
 	for step := p.Step(); step >= max(p.lastStepWithEvents(), 1); step-- {
 		if show, _, has := Direction[script.Show](p, step); has {
@@ -53,7 +55,8 @@ func (p *Model) Show() (script.Show, bool) {
 	return script.Show{}, false
 }
 
-// lastStepWithEvents returns the latest step up to the current one that events have led to, or else the first.
+// lastStepWithEvents returns the latest step, up to the current one, with events between the previous step's text and
+// its own. It returns the first step if there is no such step.
 func (p *Model) lastStepWithEvents() int {
 	step := p.Step()
 	for step > 1 && p.looksTheSame(p.endEvent(p.CursorAtStep(step-1)), p.endEvent(p.steps[step-1])) {
@@ -62,7 +65,8 @@ func (p *Model) lastStepWithEvents() int {
 	return step
 }
 
-// looksTheSame reports whether only silent ticks lie between two places, and no time has passed.
+// looksTheSame reports whether the events between two positions are all silent (see history.History.Silent) and take no
+// time.
 func (p *Model) looksTheSame(from, to history.EventID) bool {
 	h := p.History()
 	for to != from && h.Silent(to) && h.Time(to) == h.Time(from) {

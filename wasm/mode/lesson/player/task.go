@@ -12,7 +12,7 @@ import (
 // exercisePrefix marks the exercise at the end of a lesson.
 const exercisePrefix = "Try it yourself: "
 
-// Task is an exercise that the page can check: the goals below a lesson's last text, and how far the reader has come with them.
+// Task holds the goals below a lesson's last text, and the reader's progress towards them.
 type Task struct {
 	Goals     challenge.Goals
 	Hint      string // the hint that the reader has asked for, or ""
@@ -27,7 +27,7 @@ func (t Task) Done() bool { return len(t.Goals) > 0 && t.Goals.Met() }
 // taskState is a lesson's task and the reader's progress with it.
 type taskState struct {
 	goals      challenge.Goals // a goal's Move is the depth of the event that decided it
-	at         history.EventID // the place that goals describes; Start until the reader has events that count
+	at         history.EventID // the position up to which goals has been evaluated; Start before TrackGoals has run
 	hints      []string
 	hintsShown int
 }
@@ -45,9 +45,9 @@ func newTaskState(lastStep []script.Command) taskState {
 	return t
 }
 
-// Exercise returns the exercise in the lesson's last text: the paragraph that begins with exercisePrefix or, if goals follow, the
-// last one. It stays visible while the user experiments or moves along the timeline. Exercise returns "" before the last step,
-// and once the user goes to another step.
+// Exercise returns the paragraph of the last step that begins with exercisePrefix or, if the lesson has goals, that
+// step's last paragraph. The exercise stays visible while the user experiments or moves along the timeline. Exercise
+// returns "" before the last step, and once the user goes to another step.
 func (p *Model) Exercise() string {
 	if !p.inExercise {
 		return ""
@@ -92,8 +92,9 @@ func (p *Model) NextHint() {
 	p.version++
 }
 
-// TrackGoals updates the goals after SyncWithHistory. They depend on every event between the lesson's end and the current place,
-// so it replays those that it hasn't seen. It leaves the history where it was.
+// TrackGoals updates the goals after SyncWithHistory. A goal can be decided by any event between the lesson's end and
+// the current position, so TrackGoals replays the events that it hasn't evaluated yet. It leaves the history where it
+// was.
 func (p *Model) TrackGoals() {
 	if !p.hasTask() {
 		return
@@ -108,6 +109,7 @@ func (p *Model) TrackGoals() {
 	}
 	t.at = target
 
+	// Walk both positions back to their common ancestor. Goals that were decided after it are reopened below.
 	var unseen []history.EventID // newest first
 	for seen != target {
 		if h.Depth(seen) > h.Depth(target) {
@@ -122,7 +124,7 @@ func (p *Model) TrackGoals() {
 			goals[i].Decided, goals[i].Move = false, 0
 		}
 	}
-	// Seek only fails for an unknown place.
+	// Seek only fails for an unknown event.
 	for i := len(unseen) - 1; i >= 0 && !goals.Met() && !goals.Broken() && h.Seek(unseen[i]) == nil; i-- {
 		goals = goals.After(h, h.Depth(unseen[i]))
 	}

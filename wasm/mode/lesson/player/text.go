@@ -6,8 +6,8 @@ import (
 	"glassraft/core/script"
 )
 
-// Part is the text that belongs to one command of a script: the lines before a command, the command itself, and
-// the output that the script states for it. The last part is the text after the last command.
+// Part is the source text that belongs to one command of a script: the lines before the command, the command itself,
+// and its stated output. A script's last Part holds the lines after its last command.
 type Part struct {
 	First    int      // the number of its first line, from 1
 	Before   []string // comments, empty lines and the script's header
@@ -21,7 +21,7 @@ func (p *Part) Line() int { return p.First + len(p.Before) }
 // End returns the number of the line after the command.
 func (p *Part) End() int { return p.Line() + len(p.Lines) }
 
-// Parts returns the whole text of the script. Each part belongs to the command with the same index.
+// Parts returns the script's source text, split by command. Part i belongs to command i.
 func (p *Model) Parts() []Part { return p.parts }
 
 func splitIntoParts(f *script.File) []Part {
