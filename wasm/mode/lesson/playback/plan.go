@@ -15,27 +15,29 @@ const (
 	arrivalGapMs   = 150  // minimum time between the arrivals of two important messages
 	writeMs        = 150  // minimum duration of a disk write
 	turningPointMs = 450  // minimum time from a turning point to the next event
-	restMs         = 1000 // the rest at a stop, if waitMaxMs allows it
+	restMs         = 1000 // the length of a rest, if waitMaxMs allows it
 	finalPauseMs   = 600  // the pause at the end
 
-	// waitMaxMs limits a playback with its rests. The next words are due within eight seconds, and each rest can cost an extra frame.
+	// waitMaxMs limits the length of a playback, including its rests. The lesson's next text should appear within eight
+	// seconds, and this leaves a margin because each rest can overrun by one animation frame.
 	waitMaxMs = 7700
 
-	// Everything before the final pause takes between lengthMinMs and lengthMaxMs. But a very short playback is stretched at most by
-	// the factor stretchMax.
+	// Without its rests and the final pause, a playback takes between lengthMinMs and lengthMaxMs. A very short one can
+	// stay below the minimum, because it is stretched by at most the factor stretchMax.
 	lengthMinMs = 1200
 	lengthMaxMs = 4000
 	stretchMax  = 2
 
-	// defaultPace is in ms of the playback per virtual ms: a heartbeat of 15 ms takes 0.3 s, and a timeout of 150
-	// ms takes 3 s. If the playback becomes too long, the pace goes down, but not below paceMin. That shortens
-	// only the unimportant stretches.
+	// A pace is the number of milliseconds of playback time per virtual millisecond. At defaultPace, a heartbeat
+	// interval of 15 ms takes 0.3 s, and a timeout of 150 ms takes 3 s. If the playback would be too long, schedule
+	// lowers the pace to about paceMin. This shortens only the quiet periods, because the minimum durations above still
+	// apply.
 	defaultPace = 20.0
 	paceMin     = 1.0
 )
 
-// New returns the playback of a run between two places. It is empty if the first place is not on the way to the
-// second.
+// New returns the playback of the events after from, up to and including to. It is empty unless from is an ancestor of
+// to.
 func New(run *history.History, from, to history.EventID) Model {
 	var p Model
 	for id := to; run.Depth(id) > run.Depth(from); id = run.Parent(id) {
@@ -73,7 +75,7 @@ func mostImportant(run *history.History, keyframes []keyframe) (best history.Eve
 	return best
 }
 
-// gap requires a minimum time between the starts of two keyframes, which are given by index.
+// gap is the minimum time between the starts of two keyframes, which are given by index.
 type gap struct {
 	from, to int
 	ms       float64
@@ -85,9 +87,9 @@ type eventClass struct {
 	from, to core.NodeID // sender and receiver; for a disk write, both are the writing node
 }
 
-// findGaps finds the important messages, and the gaps that give them and other events enough time. Only the
-// first event of a kind is important, because the viewer knows the rest. Heartbeats are important only if no
-// other messages arrive.
+// findGaps fills p.flights, and returns the gaps that give important events enough time. Among messages and disk
+// writes, only the first of each eventClass is important, because the viewer has then seen what the others look like.
+// Heartbeats are important only if no other messages arrive.
 func (p *Model) findGaps(run *history.History) (gaps []gap) {
 	p.flights = map[core.MsgID]flight{}
 	marks := make([]history.Mark, len(p.keyframes))
@@ -156,7 +158,7 @@ func (p *Model) schedule(gaps []gap) {
 	}
 }
 
-// scheduleAt sets when each keyframe begins, at a pace in ms of the playback per virtual ms.
+// scheduleAt is like schedule, with a fixed pace.
 func (p *Model) scheduleAt(gaps []gap, pace float64) {
 	for i := 1; i < len(p.keyframes); i++ {
 		before, s := p.keyframes[i-1], &p.keyframes[i]

@@ -17,8 +17,8 @@ type Model struct {
 
 	playedMs    float64
 	rests       []int   // the indexes of the keyframes at which the playback rests, in order
-	restsPassed int     // the number of rests that it has left behind
-	restedMs    float64 // how long it has rested at the next one
+	restsPassed int     // the number of rests that are over
+	restedMs    float64 // the time spent so far in the current rest
 }
 
 // keyframe says when the playback starts to show an event. It lasts until the next keyframe.
@@ -49,7 +49,8 @@ func (p *Model) Advance(ms float64) {
 	p.rest()
 }
 
-// RestAt makes the playback rest at some events. It ignores the last event, whose picture stays anyway.
+// RestAt makes the playback rest at the given events. It ignores the playback's last event, which stays on screen
+// anyway.
 func (p *Model) RestAt(events []history.EventID) {
 	p.rests, p.restsPassed = nil, 0
 	for i := 1; i < len(p.keyframes)-1; i++ {
@@ -59,7 +60,7 @@ func (p *Model) RestAt(events []history.EventID) {
 	}
 }
 
-// rest holds the playback at the next rest, once it has got there, until its time is up.
+// rest keeps playedMs at the current rest, if there is one, and ends the rest once it has lasted long enough.
 func (p *Model) rest() {
 	if !p.IsResting() {
 		return
@@ -83,13 +84,14 @@ func (p *Model) nextRestMs() float64 {
 // IsResting reports whether the playback is at a rest.
 func (p *Model) IsResting() bool { return p.restsPassed < len(p.rests) && p.playedMs >= p.nextRestMs() }
 
-// LeaveRest ends the rest at which the playback is.
+// LeaveRest ends the current rest.
 func (p *Model) LeaveRest() { p.restsPassed, p.restedMs = p.restsPassed+1, 0 }
 
 // SkipToRest goes to the next rest, or to the end.
 func (p *Model) SkipToRest() { p.playedMs = p.nextRestMs() }
 
-// SkipTo goes to one of the playback's events, and past the rests up to it. At the last event, the playback ends.
+// SkipTo jumps to one of the playback's events, and skips the rests up to and including it. Jumping to the last event
+// ends the playback.
 func (p *Model) SkipTo(event history.EventID) {
 	if event == p.Last() {
 		p.End()
@@ -100,7 +102,7 @@ func (p *Model) SkipTo(event history.EventID) {
 	p.restsPassed = sort.SearchInts(p.rests, index+1)
 }
 
-// BackToRest goes back to the last rest that the playback has left, and reports whether there is one.
+// BackToRest goes back to the last rest that is over, and reports whether there is one.
 func (p *Model) BackToRest() bool {
 	if p.restsPassed == 0 {
 		return false
@@ -110,7 +112,8 @@ func (p *Model) BackToRest() bool {
 	return true
 }
 
-// StartAt starts the playback at a time between two events. The page's clock already shows that time, and must not jump backwards.
+// StartAt keeps Clock from returning a virtual time before at. The page's clock may already have advanced past the
+// first event, and must not jump backwards.
 func (p *Model) StartAt(at core.Time) {
 	for i := range p.keyframes {
 		p.keyframes[i].virtualTime = max(p.keyframes[i].virtualTime, at)
@@ -132,10 +135,10 @@ func (p *Model) next() int {
 // Event returns the last event that has happened.
 func (p *Model) Event() history.EventID { return p.keyframes[p.next()-1].event }
 
-// First returns the place at which the playback begins.
+// First returns the position in the history at which the playback begins.
 func (p *Model) First() history.EventID { return p.keyframes[0].event }
 
-// Last returns the place at which it ends.
+// Last returns the playback's last event.
 func (p *Model) Last() history.EventID { return p.keyframes[len(p.keyframes)-1].event }
 
 // Highlight returns the most important event of the playback.
@@ -152,8 +155,8 @@ func (p *Model) Clock() core.Time {
 	return current.virtualTime + core.Time(float64(following.virtualTime-current.virtualTime)*(p.playedMs-current.atMs)/(following.atMs-current.atMs))
 }
 
-// FlightProgress returns how far a message has travelled, from 0 to 1. It returns false for a message that
-// does not arrive during the playback: that one moves with virtual time.
+// FlightProgress returns how far a message has travelled, from 0 to 1. It returns false for a message that does not
+// arrive during the playback. The caller then positions the message by virtual time.
 func (p *Model) FlightProgress(m *view.Message) (fraction float64, arrives bool) {
 	trip, arrives := p.flights[m.ID]
 	if !arrives {
