@@ -1,12 +1,14 @@
-// Package mention finds what an English text speaks of: the nodes, terms, entries and messages in a sentence. The page marks
-// them. In a lesson, the text also decides which messages get labels and arrows.
+// Package mention finds the nodes, terms, entries and messages that an English text refers to, so that the page can
+// mark (highlight) them in the picture. In a lesson, the text also decides which messages get labels and arrows.
 //
-// It reads texts because teachers write them, and nothing else says what they mean. It knows a few fixed phrases and no
-// grammar, and finds nothing when in doubt: a wrong mark is worse than none.
+// Teachers write their lessons as plain prose, so the text is the only source of this information. The package matches
+// a few fixed phrases and knows no grammar. When in doubt it finds nothing, because a wrong mark is worse than none.
 //
-//	S2, term 2                                that node; those words, in the term's colour
-//	index 2, entries 2 to 5                   these columns of the logs, up to four
-//	x = 5, the entry from term 2              that entry, if only one fits
+//	phrase                                    what is marked
+//	S2                                        that node
+//	term 2                                    the phrase itself, in the term's colour
+//	index 2, entries 2 to 5                   those indexes in all logs, if there are at most four
+//	x = 5, the entry from term 2              that entry, if only one matches
 //	append request, heartbeat, vote request   such messages, to or from the nodes in the same sentence
 //
 // Read mention.go first, then entries.go and messages.go.

@@ -7,14 +7,14 @@ import (
 	"glassraft/core/view"
 )
 
-// indexesMax is the largest number of indexes that a text marks. Marking most of a log points at nothing.
+// indexesMax is the largest number of indexes that a text can mark. Marking most of a log would not help the reader.
 const indexesMax = 4
 
-// searchedMax is how many of the newest entries of each log are searched for a write or a term. In a longer log nothing is
-// found, so that the work for a sentence does not grow with the run.
+// searchedMax is the length of the longest log that onlyEntry searches. If any log is longer, it finds nothing, so that
+// the cost of a sentence does not grow with the run.
 const searchedMax = 200
 
-// entries returns the entries that the words name by their index, their write or their term.
+// entries returns the entries that the words refer to by index, by content (such as "x = 5") or by term.
 func (w words) entries(kind Kind, f *view.Frame) []Entry {
 	var found []Entry
 	named := false
@@ -27,7 +27,7 @@ func (w words) entries(kind Kind, f *view.Frame) []Entry {
 	for i := range w {
 		if indexes := w.indexes(i); len(indexes) > 0 {
 			mark(columns(indexes, f))
-		} else if label, is := w.writeLabel(i); is && !w.is(i-1, "(") { // In "entry 3 (x=5)", the index says it all.
+		} else if label, is := w.writeLabel(i); is && !w.is(i-1, "(") { // In "entry 3 (x=5)", the index is enough.
 			mark(onlyEntry(f, func(e *view.Entry) bool { return e.Kind == view.KindRequest && e.Label == label }))
 		} else if term, is := w.termOfEntry(i); is {
 			mark(onlyEntry(f, func(e *view.Entry) bool { return e.ID.Term == term }))
@@ -71,7 +71,8 @@ func (w words) indexes(i int) []core.Index {
 	return list
 }
 
-// writeLabel returns the label of the write in a phrase that starts at the i-th word: "x = 5", "set x to 5" or "set x 5".
+// writeLabel returns an entry's label, such as "x=5", for a phrase that starts at the i-th word: "x = 5", "set x to 5"
+// or "set x 5".
 func (w words) writeLabel(i int) (label string, is bool) {
 	switch {
 	case w.is(i+1, "="):
@@ -107,7 +108,7 @@ func (w words) hasTheEntry() bool {
 	return false
 }
 
-// columns returns the indexes that some log has reached, as entries of all logs.
+// columns returns an Entry with Node 0 for each of the indexes that at least one log has reached.
 func columns(indexes []core.Index, f *view.Frame) []Entry {
 	var last core.Index
 	for i := range f.Nodes {
@@ -122,8 +123,9 @@ func columns(indexes []core.Index, f *view.Frame) []Entry {
 	return found
 }
 
-// onlyEntry returns the copies of the one entry that matches, or nothing if several do. It returns the whole column unless
-// that would mostly mark other entries.
+// onlyEntry finds the one entry that matches, and returns nil if none or several do. It normally marks the entry's
+// index in all logs. If some log has a different entry there and the match is not on a majority, it marks only the logs
+// that have the match.
 func onlyEntry(f *view.Frame, matches func(*view.Entry) bool) []Entry {
 	var id core.LogID
 	var copies []Entry

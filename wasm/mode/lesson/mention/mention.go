@@ -5,20 +5,21 @@ import (
 	"glassraft/core/view"
 )
 
-// Kind is the kind of a text, which decides how much is read into it.
+// Kind is the kind of a text, which affects how it is interpreted.
 type Kind uint8
 
 const (
-	// Statement is a lesson's text. In it, "the entry" is the only write in the logs.
+	// Statement is a lesson's narration. In it, "the entry" refers to the only entry that isn't a no-op, if there is
+	// just one.
 	Statement Kind = iota
 	// Question is a lesson's question. It marks no messages, because those in flight often decide the answer.
 	Question
-	// Explanation describes one event. It marks only messages that were sent just now, or are held: any other message that
-	// it speaks of has arrived.
+	// Explanation is the description of one event. It marks only messages that were just sent or that the network is
+	// holding back. Any other message that it mentions has already arrived.
 	Explanation
 )
 
-// Found lists what a text names and the frame has.
+// Found lists the things that a text mentions and that exist in the frame.
 type Found struct {
 	Nodes    []core.NodeID
 	Entries  []Entry
@@ -32,7 +33,7 @@ type Entry struct {
 	Index core.Index
 }
 
-// Find returns what a text names in a frame.
+// Find returns the things in a frame that a text mentions.
 func Find(text string, kind Kind, f *view.Frame) Found {
 	w := split(text)
 	found := Found{Nodes: w.nodes(f), Entries: w.entries(kind, f)}
@@ -44,7 +45,7 @@ func Find(text string, kind Kind, f *view.Frame) Found {
 	return found
 }
 
-// Names returns the frame's nodes that a text names, and the terms that it names as in "term 2".
+// Names returns the frame's nodes that a text mentions, and the terms that it mentions in the form "term 2".
 func Names(text string, f *view.Frame) (nodes []core.NodeID, terms []core.Term) {
 	w := split(text)
 	for i := range w {
@@ -72,7 +73,7 @@ func (w words) nodes(f *view.Frame) []core.NodeID {
 	var ids []core.NodeID
 	for i := range w {
 		if id, is := w.node(i); is {
-			if n, exists := f.Node(id); exists && n.Name == w[i] { // The nodes of a real cluster have other names.
+			if n, exists := f.Node(id); exists && n.Name == w[i] { // Nodes from real etcd logs have other names.
 				ids = appendUnique(ids, id)
 			}
 		}

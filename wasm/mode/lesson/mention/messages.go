@@ -8,7 +8,7 @@ import (
 	"glassraft/core/view"
 )
 
-// messages returns the messages in flight that the words name. The nodes in a sentence narrow its messages down.
+// messages returns the in-flight messages that the words mention. If a sentence names nodes, only their messages count.
 func (w words) messages(kind Kind, f *view.Frame) []core.MsgID {
 	if len(f.Messages) == 0 {
 		return nil
@@ -39,8 +39,9 @@ func (w words) messages(kind Kind, f *view.Frame) []core.MsgID {
 	return found
 }
 
-// mayBeInFlight reports whether the phrase that ends at the i-th word may mean a message in flight. It doesn't if the message
-// has arrived or is lost, or if the sentence states a rule.
+// mayBeInFlight reports whether the phrase that ends at the i-th word may refer to a message in flight. It returns
+// false if the wording suggests that the message has arrived or was lost, or states a general rule, as in "every
+// heartbeat".
 func (w words) mayBeInFlight(i int, kind Kind) bool {
 	if kind == Explanation && w.has("lost", "arrives") {
 		return false
@@ -48,8 +49,9 @@ func (w words) mayBeInFlight(i int, kind Kind) bool {
 	return !w.is(i+1, "arrived", "came", "told", "reached", "never") && !w.is(i-1, "one", "last", "each", "every") && !w.is(i-2, "each", "every")
 }
 
-// matchesNodes reports whether a message fits the nodes of a sentence. A single node is at either end. Several include the
-// receiver, and the sender may be an "it" that the rest of the text names.
+// matchesNodes reports whether a message matches the nodes that a sentence names. A single node can be the sender or
+// the receiver. Several nodes must include the receiver. The sender can then be named anywhere in the text, because the
+// sentence may call it "it".
 func matchesNodes(v *view.Message, inSentence, inText []core.NodeID) bool {
 	switch len(inSentence) {
 	case 0:

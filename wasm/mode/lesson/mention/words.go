@@ -55,14 +55,14 @@ func (w words) at(i int) string {
 	return w[i]
 }
 
-// is reports whether the i-th word is one of some words, in upper or lower case.
+// is reports whether the i-th word is in oneOf, ignoring case.
 func (w words) is(i int, oneOf ...string) bool {
 	word := w.at(i)
 	matches := func(other string) bool { return len(word) == len(other) && strings.EqualFold(word, other) }
 	return slices.ContainsFunc(oneOf, matches)
 }
 
-// has reports whether any word is one of some words.
+// has reports whether any word is in oneOf, ignoring case.
 func (w words) has(oneOf ...string) bool {
 	for i := range w {
 		if w.is(i, oneOf...) {
@@ -86,14 +86,13 @@ func (w words) node(i int) (core.NodeID, bool) {
 }
 
 func parseNumber(word string) (uint64, bool) {
-	if word == "" || word[0] > '9' { // Most words are not numbers, and an error of ParseUint is allocated.
+	if word == "" || word[0] > '9' { // Reject most words early, because ParseUint allocates its error.
 		return 0, false
 	}
 	n, err := strconv.ParseUint(word, 10, 64)
 	return n, err == nil
 }
 
-// appendUnique appends a value unless the list has it.
 func appendUnique[T comparable](list []T, value T) []T {
 	if slices.Contains(list, value) {
 		return list
