@@ -7,12 +7,12 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// branchItemsMax is the number of the story's items that fit in the place of a lesson's text.
+// branchItemsMax is the number of story items that fit in the column.
 const branchItemsMax = 3
 
-// drawOwnBranch takes the place of the lesson's text once the reader has left its path, because that text is about another
-// run. It shows the exercise if there is one, the explanation of the current event, and the story since the reader left.
-// The goals of a task take the place of the story.
+// drawOwnBranch fills the column after the reader has branched off from the lesson, whose text then no longer applies.
+// It shows the exercise if there is one, the explanation of the current event, and the story since the reader left. If
+// there is a task, its goals replace the story.
 func drawOwnBranch(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
 	hasGoals := l.Task.Goals != nil
 	body := b.Add(parent, "lesson.own", "div", "class", "said own")
@@ -25,7 +25,8 @@ func drawOwnBranch(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
 		b.Text(body, "lesson.task", "p", l.Exercise, "class", "task", "data-testid", "lesson-say")
 	}
 	drawTask(b, body, l.Task)
-	if taskNote(l.Task) == "" && !m.Lessons.ShowsConsequence() { // A consequence has stops and cards instead.
+	// The consequences of a teacher's improvised change are explained by stops and cards instead.
+	if taskNote(l.Task) == "" && !m.Lessons.ShowsConsequence() {
 		panelsdraw.Explanation(b, m, body)
 	}
 

@@ -9,7 +9,8 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawLessonEnd says what the reader can now do, and what comes next. If they have skipped questions, a button leads to the first.
+// drawLessonEnd says what the reader has learned, and what comes next. If they have skipped questions, a button leads
+// to the first of those.
 func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
 	if m.Lessons.IsAtLinkedStep() { // The reader has jumped here without reading the lesson.
 		drawLogsButton(b, m, parent)
@@ -55,7 +56,7 @@ func drawLogsButton(b *ui.Builder, m *app.Model, parent string) {
 	}
 }
 
-// whatComesNext names what follows a lesson of the course. For any other lesson, it returns "".
+// whatComesNext returns a sentence about what follows a lesson of the course. For any other lesson, it returns "".
 func whatComesNext(m *app.Model) say.Text {
 	p := m.Lessons.Player()
 	switch {
@@ -71,8 +72,8 @@ func whatComesNext(m *app.Model) say.Text {
 	return say.Fill("Next: “{lesson}”.", p.NextTitle)
 }
 
-// secondaryEndAction returns the action next to the big button, which is main, at the end of a lesson that has a challenge: one of them
-// leads to the challenge, and the other to the next lesson.
+// secondaryEndAction returns the action of the button beside the main button, or nil. If a challenge follows the
+// lesson, one of the two buttons opens the challenge, and the other continues with the course.
 func secondaryEndAction(m *app.Model, main action.ID) []action.ID {
 	switch {
 	case main == action.OpenChallenge && ui.IsEnabled(m, action.OpenNextLesson):

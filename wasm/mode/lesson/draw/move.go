@@ -20,13 +20,14 @@ func drawMovePrompt(b *ui.Builder, m *app.Model, parent string, move *player.Mov
 	b.Text(line, line+".words", "span", move.Words, "data-names", ui.NamesIn(m, move.Words))
 }
 
-// outline is a dashed shape around the target of a move: a box with round ends, along a segment.
+// outline is a dashed shape around a target. It is a capsule with the given radius around a line segment.
 type outline struct {
 	stage.Segment
 	radius float64
 }
 
-// outlineRoot is the layer of the outlines: above the nodes and messages, but below the tags and captions, whose words they would cross.
+// outlineRoot is the layer that holds the outlines. It is above the nodes and messages, but below the labels, so that
+// no outline crosses their text.
 const outlineRoot = ui.RootMessages
 
 // outlineOf returns the outline of a box that is wider than high.
@@ -43,7 +44,7 @@ func nodeOutline(l *stagedraw.Layout, id core.NodeID) outline {
 func outlines(c *stagedraw.Canvas, m *app.Model, move *player.Move) (list []outline) {
 	const wallRadius = 15
 	l := &c.Layout
-	var nodes []core.NodeID // These get the outline if nothing better does.
+	var nodes []core.NodeID // the fallback, if there is no message or wall to outline
 	addWalls := func(walls ...stage.Segment) {
 		for _, wall := range walls {
 			list = append(list, outline{wall, wallRadius})
@@ -109,7 +110,8 @@ func drawMoveTarget(page *ui.Builder, m *app.Model, move *player.Move) {
 	})
 }
 
-// drawOutline draws an outline. Each nudge makes a new element, so that its animation starts again.
+// drawOutline draws an outline. The element's key includes the number of nudges, so that each nudge restarts its
+// animation.
 func drawOutline(b *stagedraw.Canvas, parent, key string, o outline, nudges int, class string) {
 	shape := b.Add(parent, key+"."+strconv.Itoa(nudges), "svg:g", "transform", ui.MoveTo(o.From)+ui.TurnTo(o.From.Direction(o.To)))
 	box := stage.Box{Left: -o.radius, Top: -o.radius, Right: o.From.Distance(o.To) + o.radius, Bottom: o.radius}

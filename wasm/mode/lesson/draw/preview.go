@@ -8,7 +8,8 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// PreviewLook returns what the page shows beside the editor: the lesson's own look without its controls, or a challenge's start.
+// PreviewLook returns what the page shows beside the editor: the lesson without its controls, or a challenge after its
+// setup.
 func PreviewLook(m *app.Model) ui.Look {
 	look := ui.UsualLook(m)
 	if task, _ := m.Preview.Challenge(); task != "" {
@@ -17,8 +18,9 @@ func PreviewLook(m *app.Model) ui.Look {
 	} else {
 		usual := look
 		look = Look(m)
-		look.Panels, look.Header.Way, look.Column = usual.Panels, "", false // The tabs and the header are the author's.
-		look.Page["data-tall"], look.Screen = "", drawLessonPreview         // A tall panel would hide the card.
+		// Keep the usual tabs and header, which the author needs for editing.
+		look.Panels, look.Header.Way, look.Column = usual.Panels, "", false
+		look.Page["data-tall"], look.Screen = "", drawLessonPreview // A tall panel would hide the card.
 	}
 	look.Parts &^= ui.PartDiagram | ui.PartFooter
 	look.Page["data-writing"] = "lesson"
@@ -33,7 +35,8 @@ func drawLessonPreview(b *ui.Builder, m *app.Model) {
 	drawLesson(b, m)
 }
 
-// previewHeading returns valid, unless the text has an error and the last valid preview stays, or the preview has given up.
+// previewHeading returns the preview's heading, which is normally valid. It returns invalid if the script has an error,
+// in which case the last good preview stays on screen. If the preview hit a limit, the heading says so.
 func previewHeading(m *app.Model, valid, invalid say.Text) say.Text {
 	switch {
 	case m.Editor.Error != "":

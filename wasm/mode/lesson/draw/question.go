@@ -13,8 +13,8 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawQuestion draws a question and its answers. The chosen answer and, once the outcome has been
-// seen, the correct one are marked by more than a colour. A tick means that the reader was right.
+// drawQuestion draws a question and its answers. It marks the chosen answer and, once the reader has seen the outcome,
+// the right one. The marks don't rely on colour alone, and a tick appears only if the reader was right.
 func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
 	// The question gets the focus, and not an answer, so that Enter and Space can't answer by accident.
 	b.Text(parent, fmt.Sprintf("lesson.question.%d", l.Step), "p", l.Question, "id", "lesson-question", "class", "question",
@@ -54,7 +54,7 @@ func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
 	drawWhy(b, parent, fmt.Sprintf("lesson.why.%d", l.Step), why)
 }
 
-// drawAsked draws the question that has opened the lesson, with its answer.
+// drawAsked draws the frequently asked question whose link opened the lesson, with its answer.
 func drawAsked(b *ui.Builder, m *app.Model, parent string) {
 	q, id := m.Course.Question(m.Lessons.Mode().Asked), string(action.CloseAnswer)
 	box := b.Add(parent, "lesson.asked", "div", "class", "asked-box", "data-in-view", q.ID, "data-testid", "lesson-asked")
@@ -63,13 +63,14 @@ func drawAsked(b *ui.Builder, m *app.Model, parent string) {
 	b.LineIcon(b.Add(box, box+".close", "button", "type", "button", "class", "plain", "aria-label", "Close the answer", "data-act", id, "data-testid", id), ui.IconCross)
 }
 
-// drawTryIntroduction settles the step's question for an audience, before the try asks the next one. Readers find the answer by
-// trying, so they are told that this is an experiment.
+// drawTryIntroduction draws the line above a try. For an audience, it gives the answer to the step's question before
+// the try asks another one. A reader working alone finds the answer by trying the options, and is told that this is an
+// experiment.
 func drawTryIntroduction(b *ui.Builder, m *app.Model, parent string, l player.Slide, try *player.Try) {
 	hasAudience := m.Appearance.Presenting || m.Window.Embedded && !l.Answered
 	if hasAudience && try.Answer != nil && try.Shown < 0 {
 		answer := *try.Answer
-		answer.Why = "" // It comes with the next text, which has room for it.
+		answer.Why = "" // The next step shows the explanation, and has more space for it.
 		drawFeedback(b, m, parent, l.Step+1, answer)
 		return
 	}
@@ -113,7 +114,8 @@ func drawFeedback(b *ui.Builder, m *app.Model, parent string, step int, f player
 	}
 }
 
-// asSentence gives an answer a full stop, and a capital letter unless it begins with a key, as in "x = 2" or "x stays 6".
+// asSentence adds a full stop to an answer. It also capitalises it, unless it begins with a key of the key-value store,
+// as in "x = 2" or "x stays 6".
 func asSentence(answer string) say.Text {
 	first, rest, _ := strings.Cut(answer, " ")
 	if isKey := len(first) == 1 && first != "a" || strings.HasPrefix(rest, "="); !isKey {

@@ -16,16 +16,19 @@ func presentedStop(m *app.Model) (card.Stop, bool) {
 	return stops[current], true
 }
 
-// drawPresentedStop says in large type what has just happened, because the back row can't read the stops.
+// drawPresentedStop says in a large font what has just happened, because the list of stops is too small to read from
+// the back of a room.
 func drawPresentedStop(b *ui.Builder, m *app.Model, parent string, stop card.Stop) {
 	text := say.Sentences(ui.WithFullStop(stop.Label), stop.Cause)
 	b.Text(parent, "lesson.stop", "p", text, "data-names", ui.NamesIn(m, text), "data-testid", "lesson-stop")
 }
 
-// stopTiming returns the milliseconds that decided the stop at which the picture rests, or "".
+// stopTiming returns a sentence with the times that explain the current stop, if it is about a timeout or a lease. It
+// returns "" otherwise, and during a playback.
 func stopTiming(b *ui.Builder, m *app.Model) say.Text {
 	stops, current := m.Cards.Stops()
-	if current < 0 || m.Lessons.Playback().Active() || b.Look.IsAsking { // During a question, they might give the answer away.
+	// During a question, the times might give the answer away.
+	if current < 0 || m.Lessons.Playback().Active() || b.Look.IsAsking {
 		return ""
 	}
 	return stops[current].Timing()

@@ -9,8 +9,8 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawTask draws the goals of a lesson's task, and below them a hint or what to do next. Each state has a mark and words as well
-// as a colour.
+// drawTask draws the goals of a lesson's task, and below them a hint or what to do next. For accessibility, a goal's
+// state is not shown by colour alone.
 func drawTask(b *ui.Builder, parent string, t player.Task) {
 	if len(t.Goals) == 0 {
 		return

@@ -18,7 +18,7 @@ import (
 
 func optionLetter(index int) string { return string(rune('A' + index)) }
 
-// drawTry draws a try's question and its options. What came of an option appears once it has played.
+// drawTry draws a try's question and its options. An option's outcome appears once the option has played.
 func drawTry(b *ui.Builder, m *app.Model, parent string, step int, try *player.Try) {
 	key, isPlaying := fmt.Sprintf("lesson.try.%d", step), m.Lessons.Playback().Active()
 	b.Text(parent, key+".question", "p", try.Question, "id", "lesson-try", "class", "question", "tabindex", "-1",
@@ -50,7 +50,8 @@ func drawTry(b *ui.Builder, m *app.Model, parent string, step int, try *player.T
 	}
 }
 
-// specialLabel returns the words of a button that leads on, if they differ from its usual ones; otherwise "".
+// specialLabel returns the label of a navigation button if the lesson's state calls for a different one than in
+// lessonButtons. Otherwise it returns "".
 func specialLabel(m *app.Model, id action.ID) say.Text {
 	try := m.Lessons.Try()
 	next, hasNext := m.Lessons.NextOption()
@@ -74,7 +75,7 @@ func specialLabel(m *app.Model, id action.ID) say.Text {
 	return ""
 }
 
-// messagesOf returns the messages that stand for options.
+// messagesOf returns the messages among the targets.
 func messagesOf(targets []lesson.Target) (ids []core.MsgID) {
 	for _, t := range targets {
 		if t.Message != (core.MsgID{}) {
@@ -84,7 +85,8 @@ func messagesOf(targets []lesson.Target) (ids []core.MsgID) {
 	return ids
 }
 
-// drawTargets outlines the messages and the nodes that stand for options. Clicks go through to them.
+// drawTargets outlines the targets of a try's options. Clicks pass through the outlines to the messages and nodes
+// below.
 func drawTargets(page *ui.Builder, m *app.Model, targets []lesson.Target) {
 	const key, letterSize = "lesson.targets", 14
 	b, mode := stagedraw.CanvasOf(page, m), m.Lessons.Mode()
