@@ -6,7 +6,8 @@ import (
 	"glassraft/core/script"
 )
 
-// trimAllowPrefix returns the part of a line with allow that is a command. It returns any other line as it is.
+// trimAllowPrefix returns the command in an allow line: "allow once crash 1" becomes "crash 1". It returns any other
+// line unchanged.
 func trimAllowPrefix(line string) string {
 	command, is := strings.CutPrefix(line, "allow ")
 	if !is {
@@ -18,7 +19,8 @@ func trimAllowPrefix(line string) string {
 	return strings.TrimPrefix(command, "once ")
 }
 
-// WithSolution returns a challenge's text with other moves as its solution. All other lines stay as they are.
+// WithSolution returns a challenge's text with moves as its solution, replacing any previous one. All other lines stay
+// as they are.
 func WithSolution(text string, moves []string) string {
 	solution := script.Moves{Verb: "solution", Lines: moves}.String() + "\n"
 	var b strings.Builder

@@ -6,25 +6,27 @@ import (
 	"glassraft/wasm/app/browser"
 )
 
-// Finding is a lint.Finding. Importing that package would make the page's program larger, and slower to start.
+// Finding mirrors lint.Finding. Importing that package would make the main WebAssembly module larger, and slower to
+// start.
 type Finding struct {
 	Line   int
 	Text   string
 	IsNote bool
 }
 
-// Report is the worker's last answer. It stays while the user changes the text, until there is a new one.
+// Report is the result of the worker's last check. It stays visible while the user edits, until a new one arrives.
 type Report struct {
 	Findings []Finding
 	Failure  string // why the text could not be checked, or ""
 
-	text string // the text that it is about
+	text string // the text that was checked
 }
 
-// IsChecking reports whether the text is a lesson or a challenge that Report is not about yet.
+// IsChecking reports whether the text is a lesson or a challenge for which there is no up-to-date Report yet.
 func (m *Model) IsChecking() bool { return m.isLessonOrChallenge() && m.Report.text != m.Text }
 
-// Check has the worker check the text if that is due, and stops a check that is out of date.
+// Check asks the worker to check the text, once the user has stopped typing. It cancels a running check of an older
+// text.
 func (m *Model) Check() {
 	if m.Settled.File == nil || m.Error == "" && !m.isLessonOrChallenge() {
 		m.Report = Report{}
@@ -39,7 +41,8 @@ func (m *Model) Check() {
 	}
 }
 
-// ShowFindings takes the worker's findings about a text, or the error that kept it from checking.
+// ShowFindings stores the worker's result for a text: its findings as JSON, or the reason why the check failed. It
+// ignores the result of an outdated check.
 func (m *Model) ShowFindings(text string, answer []byte, failure string) error {
 	if text != m.checking {
 		return nil
