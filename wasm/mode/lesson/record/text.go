@@ -8,12 +8,13 @@ import (
 )
 
 const (
-	lineMax   = 90 // as in package lint
+	lineMax   = 90 // same as in package lint
 	wrapWidth = 64 // fits into the editor
 )
 
-// writeText writes a step's text. A sentence with a brace or a backslash, which the parser may take for a placeholder or a line
-// break, becomes a note for the speaker; the caption below the picture still shows it.
+// writeText writes a step's say command, and omits sentence if an earlier step has used it. The parser could mistake a
+// brace for a placeholder, or a backslash for a line continuation, so a sentence with either becomes a comment (a
+// speaker's note) instead. The caption below the picture still shows it.
 func (w *writer) writeText(headline, sentence say.Text) {
 	var paragraphs []string
 	if slices.Contains(w.usedSentences, sentence) {
