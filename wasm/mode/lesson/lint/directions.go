@@ -10,7 +10,8 @@ import (
 	"glassraft/wasm/picture/card"
 )
 
-// checkDirections finds the lines "card" and "show" that name what isn't there. It stops where the lesson can't be played.
+// checkDirections finds the "card" and "show" commands that ask for something that doesn't exist at their step. It
+// stops at the first step that can't be played.
 func checkDirections(file *script.File) (f findings) {
 	p, err := player.New("", file.Text())
 	if err != nil {
@@ -30,7 +31,8 @@ func checkDirections(file *script.File) (f findings) {
 	return f
 }
 
-// checkCard adds only notes, because released lessons may have such lines.
+// checkCard checks that the requested card will be shown. It adds only notes, because lessons that passed in earlier
+// releases may break this rule.
 func (f *findings) checkCard(p *player.Model, asked script.Card, line int) {
 	switch stepStops, err := card.Find(p.History(), p.CardScope(), new(narration.Moments)); {
 	case err != nil:

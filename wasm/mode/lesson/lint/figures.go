@@ -10,10 +10,10 @@ import (
 	"glassraft/web"
 )
 
-// removeMeasuredValues removes from a text the values that the figures among the commands show. A range
-// (150-155) must be one of their curves. A time (637 ms) must be the minimum, the median or
-// the maximum for a range that the same sentence names, or the lower end or the width of that
-// range.
+// removeMeasuredValues removes from text the values that a figure supports, if the commands show a figure. The figures
+// plot measured downtimes for several ranges of election timeouts (see web.Downtimes). A range such as 150-155 is
+// removed if it was measured. A time such as 637 ms is removed if timesOfRange returns it for a range in the same
+// sentence.
 func removeMeasuredValues(text string, commands []script.Action) string {
 	if !showsFigure(commands) {
 		return text
@@ -44,12 +44,12 @@ var (
 	millisPattern = regexp.MustCompile(`\b\d+ ms\b`)
 )
 
-// showsFigure reports whether there is a figure among the commands.
 func showsFigure(commands []script.Action) bool {
 	return slices.ContainsFunc(commands, isAction[script.Figure])
 }
 
-// timesOfRange returns the times that a text may name together with a range of timeouts, or nil if that range was not measured.
+// timesOfRange returns the lower bound and the width of a range of timeouts, and the minimum, median and maximum
+// downtime that was measured for it. It returns nil if the range was not measured.
 func timesOfRange(name string) []string {
 	for line := range strings.Lines(web.Downtimes) {
 		if rest, is := strings.CutPrefix(line, name+" "); is {
