@@ -32,7 +32,8 @@ func (i *Mode) CardScope() card.Scope {
 	return scope
 }
 
-// TableScope implements table.Scoper. Running the script ahead would delay the first picture, so the table has a fixed size.
+// TableScope implements table.Scoper. The table has a fixed size, because running the script in advance to measure it
+// would delay the first paint.
 func (i *Mode) TableScope() table.Scope {
 	if i.intro.stage.Size() == narrowStage {
 		return table.Scope{}
@@ -54,7 +55,8 @@ func (i *Mode) Key(key string) (action.Invocation, bool) {
 	return act, handled || key != "o"
 }
 
-// Intercept treats choosing the leader as the visitor's move. Nothing can be selected, because no panel would show it.
+// Intercept treats a click on the leader as the visitor's move. Nothing can be selected, because no panel would show
+// it.
 func (i *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 	if !lesson.IsSelection(a.ID) {
 		return i.Mode.Intercept(a, arg)
@@ -67,7 +69,7 @@ func (i *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 	return true, nil
 }
 
-// writeSpeed slows the write down, because the visitor is still reading.
+// writeSpeed slows down the playback of the first step's write, because the visitor is still reading.
 const writeSpeed = 0.6
 
 // Animate starts the playback if none is running: at the start, or after the visitor went back.

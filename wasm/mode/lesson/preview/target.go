@@ -12,11 +12,11 @@ type target struct {
 	file   *script.File
 	step   int // from 1; 0 for the start of a challenge
 	isTry  bool
-	option int // of that try, from 1; 0 for none
+	option int // the option of the step's try, from 1; 0 for none
 }
 
-// targetOf returns the step whose text is the last at or above a line, or else the first one. If the line belongs to a try or
-// to one of its options, so does the target.
+// targetOf returns the target for a line: the last step that begins at or above the line, or else the first step. If
+// the line is inside a try, the target includes the try and the option that contains the line.
 func targetOf(at editor.Place) target {
 	t := target{file: at.File}
 	if at.File == nil || challenge.Is(at.File) {
@@ -44,8 +44,8 @@ func targetOf(at editor.Place) target {
 	return t
 }
 
-// reach moves a player and its history to the target, and reports whether it got there. If not, it goes to the last step that it
-// has reached.
+// reach moves a player and its history to the target, and reports whether it got there. If not, it leaves them at the
+// last step that it reached.
 func (t target) reach(p *player.Model) (reached bool, err error) {
 	cursor := p.Len()
 	if t.step > 0 {
@@ -53,7 +53,7 @@ func (t target) reach(p *player.Model) (reached bool, err error) {
 	}
 	reached = p.RunTo(cursor, func() {}) == nil
 	if !reached {
-		_ = p.RunTo(min(p.CursorAtStep(p.Step()), p.CommandsRun()), func() {}) // This only goes back.
+		_ = p.RunTo(min(p.CursorAtStep(p.Step()), p.CommandsRun()), func() {}) // This runs no new commands.
 	}
 	if err := p.History().Seek(p.CursorEvent()); err != nil {
 		return false, err
