@@ -38,12 +38,12 @@ func (m *Model) lessonActions() []action.Action {
 			Enabled: m.hasMore,
 			Do:      action.NoArg(m.pressContinue),
 		},
-		{ // for the API, which doesn't wait for moves
+		{ // for the JavaScript API: makes the reader's moves instead of waiting for them
 			ID: action.LessonNext, Help: "Go to the next step, and make the moves on the way",
 			Enabled: m.hasMore,
 			Do:      action.NoArg(m.pressNext),
 		},
-		{ // for the API, on slides
+		{ // for the JavaScript API, when the lesson is embedded in a slide deck
 			ID: action.LessonAdvance, Help: "Go to the next step, or to the next option of a try",
 			Enabled: m.hasMore,
 			Do:      action.NoArg(m.pressAdvance),
@@ -65,7 +65,8 @@ func (m *Model) lessonActions() []action.Action {
 		},
 		{
 			ID: action.ToggleTools, Label: "Tools", Help: "Show or hide the playback controls and the panels",
-			Enabled: func() bool { return m.HasLesson() && !m.Player().LeftScript() }, // The reader's own branch needs them.
+			// The tools can't be hidden after the reader has left the script.
+			Enabled: func() bool { return m.HasLesson() && !m.Player().LeftScript() },
 			On:      m.ShowsTools,
 			Do:      action.Simple(m.toggleTools),
 		},
@@ -74,7 +75,7 @@ func (m *Model) lessonActions() []action.Action {
 			Enabled: m.hasPrevious,
 			Do:      action.NoArg(m.pressBack),
 		},
-		{ // for the API, which doesn't wait at stops
+		{ // for the JavaScript API: goes back a whole step, even in a presentation
 			ID: action.LessonPrevious, Help: "Go back to the previous step",
 			Enabled: m.hasPrevious,
 			Do:      action.NoArg(m.back),
@@ -89,7 +90,7 @@ func (m *Model) lessonActions() []action.Action {
 			Enabled: m.HasLesson,
 			Do:      action.IntArg(m.goToStep),
 		},
-		{ // for the API, where an answer runs nothing
+		{ // for the JavaScript API: records the answer without continuing
 			ID: action.LessonAnswer, Help: "Choose this answer",
 			Enabled: m.HasLesson,
 			Do:      action.IntArg(m.Answer),
@@ -139,8 +140,8 @@ func (m *Model) hasPrevious() bool {
 	return m.Player().HasPreviousStep() || m.Player().PreviousLesson != "" || m.waitsAtStops() && m.Playback().Active()
 }
 
-// ShowsTools reports whether the playback controls and the tabs are in view: because the reader has asked for them, or needs them
-// for a panel or a branch of their own.
+// ShowsTools reports whether the tools are visible. They are if the reader has asked for them, has opened a panel, or
+// has left the script.
 func (m *Model) ShowsTools() bool {
 	hasPanel := m.panels.Tab != panels.TabLesson && m.panels.Tab != panels.TabParts && !m.isPreview()
 	return m.appearance.Tools || hasPanel || m.Player().LeftScript()

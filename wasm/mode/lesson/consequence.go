@@ -6,9 +6,9 @@ import (
 	"glassraft/wasm/picture/card"
 )
 
-// This file lets a change that the teacher improvises in a presentation play on, like an option of a try.
+// This file plays back the consequence of a teacher's improvised change, such as a crash, like an option of a try.
 
-// consequence is what has come of the teacher's own change: the events after start, up to and including end.
+// consequence is the range of events that follow the teacher's change: those after start, up to and including end.
 type consequence struct{ start, end history.EventID }
 
 // showsConsequence reports whether the consequence is playing, or has just played.
@@ -16,16 +16,17 @@ func (s *Mode) showsConsequence() bool {
 	return s.player.LeftScript() && s.latestPlayer().Place() == s.consequence.end
 }
 
-// ShowsConsequence reports whether the stops and the card are those of a teacher's change.
+// ShowsConsequence reports whether the stops and the card on screen describe a consequence instead of a step.
 func (m *Model) ShowsConsequence() bool { return m.Mode().showsConsequence() }
 
-// awaitsConsequence reports whether the teacher has changed the run, and has yet to see all that comes of it.
+// awaitsConsequence reports whether the teacher has changed the run, and the consequence has not finished playing yet.
 func (m *Model) awaitsConsequence() bool {
 	isOver := m.ShowsConsequence() && !m.Playback().Active()
 	return m.waitsAtStops() && m.Player().LeftScript() && !isOver
 }
 
-// playConsequence lets the cluster run on from the teacher's change, or goes on to the next stop of that run.
+// playConsequence runs the cluster forward from the teacher's change, and plays the events back. If they are already
+// playing, it goes to the next stop.
 func (m *Model) playConsequence() error {
 	if m.Playback().Active() {
 		return m.nextStop()

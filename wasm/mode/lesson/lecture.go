@@ -7,16 +7,17 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// This file has the clicker. In a presentation, a playback waits at each stop until the teacher goes on, and going back retraces the
-// same way. To wait, showPlayback pauses the run at one of the playback's rests.
+// This file handles presentations. There, a playback waits at each stop until the teacher presses Continue, and Back
+// visits the same stops in reverse. To wait, showPlayback pauses the session at a rest (see package playback).
 
 var clickerActions = []action.ID{action.LessonContinue, action.SkipTry, action.LessonBack, action.PlayConsequence, action.ReturnToScript}
 
 // waitsAtStops reports whether playbacks wait for the teacher.
 func (m *Model) waitsAtStops() bool { return m.appearance.Presenting && m.HasLesson() }
 
-// stopsToWaitAt returns the stops that are worth a press. The last one comes with the next text, and the lesson needn't wait again
-// where an option of its try has waited.
+// stopsToWaitAt returns the stops at which a presentation waits. It omits the last one, which is shown together with
+// the next text. Unless an option of a try is playing, it also omits the stops that the audience has already seen in an
+// option.
 func (m *Model) stopsToWaitAt(stops []history.EventID) []history.EventID {
 	p := m.Mode().latestPlayer()
 	stops = stops[:max(len(stops)-1, 0)]
@@ -29,13 +30,13 @@ func (m *Model) stopsToWaitAt(stops []history.EventID) []history.EventID {
 // IsAtStop reports whether a playback is waiting for the teacher.
 func (m *Model) IsAtStop() bool { return m.waitsAtStops() && m.Playback().IsResting() }
 
-// MaySkipTry reports whether a presentation waits before an option of a try, or plays one.
+// MaySkipTry reports whether a presentation is playing an option of a try, or is about to play one.
 func (m *Model) MaySkipTry() bool {
 	_, has := m.NextOption()
 	return has || m.waitsAtStops() && m.Playback().Active() && m.Try() != nil
 }
 
-// skipTry goes on with the lesson, without the rest of its try.
+// skipTry continues the lesson without playing the try's remaining options.
 func (m *Model) skipTry() error {
 	if m.Playback().Active() {
 		if err := m.finishPlayback(); err != nil {
@@ -45,7 +46,7 @@ func (m *Model) skipTry() error {
 	return m.Continue()
 }
 
-// nextStop plays on from the stop at which the playback waits. On the way to a stop, it skips there.
+// nextStop resumes a playback that is waiting at a stop. If the playback is running, it jumps to the next stop.
 func (m *Model) nextStop() error {
 	p := m.Playback()
 	if p.IsResting() {
@@ -75,7 +76,7 @@ func (m *Model) previousStop() error {
 	return m.leavePlayback()
 }
 
-// canReplay reports whether a playback has led to what the page shows.
+// canReplay reports whether the page shows the end of a step, an option or a consequence that can be played back again.
 func (m *Model) canReplay() bool {
 	p := m.Player()
 	switch {
@@ -89,7 +90,8 @@ func (m *Model) canReplay() bool {
 	return p.Step() > 1 || p.IsBetweenSteps()
 }
 
-// replayToEnd starts the playback that has led here, and takes it to its end. After a step without events, it only goes back.
+// replayToEnd recreates the playback that led to the current position, and jumps to its end, so that the caller can go
+// back through its stops. If the step had no events, it only moves the cursor back.
 func (m *Model) replayToEnd() (err error) {
 	switch p, try := m.Player(), m.Try(); {
 	case p.LeftScript():
@@ -105,7 +107,7 @@ func (m *Model) replayToEnd() (err error) {
 	return err
 }
 
-// replayFrom goes back to a cursor position, and plays back the events since, if there are any.
+// replayFrom goes back to a cursor, and plays back the events from there to the current cursor, if there are any.
 func (m *Model) replayFrom(cursor int) error {
 	to, end := m.Player().Cursor(), m.Player().CursorEvent()
 	if err := m.GoToCommand(cursor); err != nil || m.Player().CursorEvent() == end {
@@ -114,7 +116,8 @@ func (m *Model) replayFrom(cursor int) error {
 	return m.playTo(to, false)
 }
 
-// leavePlayback shows what the page showed before the playback: a text, an option of its try, or the teacher's change.
+// leavePlayback cancels the playback, and returns to what the page showed before it: a step's text, an option of that
+// step's try, or the teacher's change.
 func (m *Model) leavePlayback() error {
 	p, playing := m.Player(), m.Try()
 	if p.LeftScript() {

@@ -2,8 +2,8 @@ package lesson
 
 import "glassraft/wasm/mode/course"
 
-// RecordProgress records how far the reader is in a lesson of the course. A look at a linked step doesn't count.
-// readStored returns the progress that the browser's storage holds, which all tabs share.
+// RecordProgress records how far the reader is in a lesson of the course. Merely opening a link to a step doesn't count
+// as progress. readStored returns the progress in the browser's storage, which all tabs share.
 func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	p, mode := m.Player(), m.Mode()
 	if p.Lesson == "" {
@@ -11,7 +11,8 @@ func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	}
 	step, last := max(p.Step(), 1), mode.lastStep
 	mode.lastStep = step
-	isResumed := step > 1 && m.IsAtLinkedStep() // A reload or a link has opened this step, so the reader isn't starting again.
+	// A reload or a link has opened this step, so the reader isn't starting again.
+	isResumed := step > 1 && m.IsAtLinkedStep()
 	if last == 0 && !isResumed {
 		mode.lastStoredStep = readStored(p.Lesson).Step
 	}
@@ -29,8 +30,8 @@ func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	}
 }
 
-// recordStep records the step that the reader has gone to. After a step forward, it keeps a later step that another tab
-// has stored since this tab last wrote one.
+// recordStep records the step that the reader has gone to. When the reader moves forward, it doesn't overwrite a later
+// step that another tab has stored since this tab's last write.
 func (m *Model) recordStep(step int, isForward bool, stored course.Progress) {
 	p, mode := m.Player(), m.Mode()
 	isOtherTabAhead := stored.Step != mode.lastStoredStep && stored.Step > step && stored.Steps == p.Steps()

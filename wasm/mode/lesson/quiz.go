@@ -15,9 +15,11 @@ func (m *Model) HasFinalVerdict(step int) bool {
 	return m.course.Verdict(m.Player().Lesson, m.Player().StepNames()[step-1]).IsFinal()
 }
 
-// recordVerdict records how the question at a step counts, if the lesson is a quiz and the question has no final verdict.
+// recordVerdict records the verdict for the question at a step, if the lesson is a quiz and the question has no final
+// verdict yet.
 func (m *Model) recordVerdict(step int, v course.Verdict) {
-	if m.IsQuiz() && !m.HasFinalVerdict(step) { // RecordVerdict checks this too, but only after we have read the storage.
+	// RecordVerdict also checks for a final verdict, but checking here avoids reading the browser's storage.
+	if m.IsQuiz() && !m.HasFinalVerdict(step) {
 		m.mergeOtherTabs()
 		m.course.RecordVerdict(m.Player().Lesson, m.Player().StepNames()[step-1], v)
 	}
@@ -26,9 +28,9 @@ func (m *Model) recordVerdict(step int, v course.Verdict) {
 // skipRevealedQuestions counts an unanswered question as skipped as soon as the page gives its answer away, either by
 // playing the outcome or by showing the next step. A question that the reader has only jumped over stays open.
 //
-// hasMoved is true if the reader has just gone to the current step. Only such a step counts. The step that a link, a
-// reload or the browser's history opens may belong to an earlier attempt, and so may the step at which this tab rests
-// while another tab retakes the quiz.
+// Showing the next step counts only if the reader has just navigated to it (hasMoved). A step that was opened by a
+// link, a reload or the browser's history may belong to an earlier attempt. So may the step that this tab is still
+// showing while another tab retakes the quiz.
 func (m *Model) skipRevealedQuestions(hasMoved bool) {
 	if !m.IsQuiz() {
 		return
@@ -52,5 +54,5 @@ func (m *Model) retakeQuiz() error {
 	return err
 }
 
-// mergeOtherTabs takes over the attempts and verdicts that other tabs have stored.
+// mergeOtherTabs merges in the attempts and verdicts that other browser tabs have stored.
 func (m *Model) mergeOtherTabs() { m.course.MergeAchievements(m.window.Read(settings.ProgressKey)) }

@@ -6,8 +6,9 @@ import (
 	"glassraft/wasm/picture/table"
 )
 
-// TableScope implements table.Scoper. The table has the parts that the lesson's run uses. They are the same in all its steps,
-// so that nothing moves. A reader who leaves the lesson's path, or opens a panel to look closer, gets all parts; an audience doesn't.
+// TableScope implements table.Scoper. The table shows only the topics (logs, state machines, clients) that the lesson
+// uses. They are the same in all steps, so that the layout doesn't shift. Outside a presentation, it shows all topics
+// once the reader leaves the script or opens a panel.
 func (s *Mode) TableScope() table.Scope {
 	p := &s.player
 	if !p.HasLesson() {
@@ -24,12 +25,13 @@ func (s *Mode) TableScope() table.Scope {
 	return scope
 }
 
-// LooksCloser reports whether a panel is open next to a lesson.
+// LooksCloser reports whether the reader has opened a panel beside the lesson. It is false in a presentation or a
+// preview.
 func (m *Model) LooksCloser() bool {
 	tab := m.panels.Tab
 	isOverview := tab == panels.TabLesson || tab == panels.TabParts
 	return !isOverview && !m.appearance.Presenting && !m.isPreview()
 }
 
-// isPreview reports whether the lesson stands beside the editor, and must look as if no panel were open.
+// isPreview reports whether the lesson is the editor's preview, which must look as if no panel were open.
 func (m *Model) isPreview() bool { return m.session.InMode(session.ModePreview) }
