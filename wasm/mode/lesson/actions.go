@@ -65,7 +65,7 @@ func (m *Model) lessonActions() []action.Action {
 		},
 		{
 			ID: action.ToggleTools, Label: "Tools", Help: "Show or hide the playback controls and the panels",
-			// The tools can't be hidden after the reader has left the script.
+			// The tools can't be hidden after the reader has left the script, because their own branch needs them.
 			Enabled: func() bool { return m.HasLesson() && !m.Player().LeftScript() },
 			On:      m.ShowsTools,
 			Do:      action.Simple(m.toggleTools),

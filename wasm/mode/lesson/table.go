@@ -6,9 +6,9 @@ import (
 	"glassraft/wasm/picture/table"
 )
 
-// TableScope implements table.Scoper. The table shows only the topics (logs, state machines, clients) that the lesson
-// uses. They are the same in all steps, so that the layout doesn't shift. Outside a presentation, it shows all topics
-// once the reader leaves the script or opens a panel.
+// TableScope implements table.Scoper. The table shows only the topics that the lesson uses (see table.Topics). They are
+// the same in all steps, so that the layout doesn't shift. Outside a presentation, the logs, state machines and clients
+// are all shown once the reader leaves the script or opens a panel.
 func (s *Mode) TableScope() table.Scope {
 	p := &s.player
 	if !p.HasLesson() {

@@ -35,8 +35,8 @@ func drawLessonPreview(b *ui.Builder, m *app.Model) {
 	drawLesson(b, m)
 }
 
-// previewHeading returns the preview's heading, which is normally valid. It returns invalid if the script has an error,
-// in which case the last good preview stays on screen. If the preview hit a limit, the heading says so.
+// previewHeading chooses between the heading for a valid script and the heading for an invalid one, for which the last
+// good preview stays on screen. If the preview hit a limit, it returns a heading that says so instead.
 func previewHeading(m *app.Model, valid, invalid say.Text) say.Text {
 	switch {
 	case m.Editor.Error != "":
