@@ -60,15 +60,15 @@ func (b *builder) add(step probe.Step) {
 			condition.Left = cmp.Or(sites[site.ID+1].Name, b.operands[site.ID+1])
 			condition.Right = cmp.Or(sites[site.ID+2].Name, b.operands[site.ID+2])
 		} else {
-			condition.Inner = returnedTo(site, c.last())
+			condition.Inner = innerCondition(site, c.lastLine())
 		}
-		c.last().Conditions = append(c.last().Conditions, condition)
+		c.lastLine().Conditions = append(c.lastLine().Conditions, condition)
 	case probe.Variable:
-		c.last().Values = append(c.last().Values, value)
+		c.lastLine().Values = append(c.lastLine().Values, value)
 	default:
 		// A loop is recorded when it starts, and again for its first round or the first test of its condition.
-		if last := c.last(); site.Kind != probe.Loop || last == nil || last.Site != site || len(last.Conditions) > 0 {
-			c.begin(site)
+		if last := c.lastLine(); site.Kind != probe.Loop || last == nil || last.Site != site || len(last.Conditions) > 0 {
+			c.addLine(site)
 		}
 	}
 }
@@ -78,25 +78,25 @@ func (b *builder) enter(function *probe.Site) {
 	if b.current == nil {
 		b.roots = append(b.roots, c)
 	} else {
-		c.Caller, c.Node = b.current.last(), b.current.Node
+		c.Caller, c.Node = b.current.lastLine(), b.current.Node
 		c.Caller.Calls = append(c.Caller.Calls, c)
 	}
 	b.current = c
 }
 
-func (c *Call) begin(site *probe.Site) { c.Lines = append(c.Lines, &Line{Site: site, In: c}) }
+func (c *Call) addLine(site *probe.Site) { c.Lines = append(c.Lines, &Line{Site: site, In: c}) }
 
-// last returns the line that ran last, or nil if there is none yet.
-func (c *Call) last() *Line {
+// lastLine returns the line that ran last, or nil if there is none yet.
+func (c *Call) lastLine() *Line {
 	if len(c.Lines) == 0 {
 		return nil
 	}
 	return c.Lines[len(c.Lines)-1]
 }
 
-// returnedTo returns the condition whose result the line's last call has returned, if the part consists of that call. Otherwise it
+// innerCondition returns the condition whose result the line's last call has returned, if the part consists of that call. Otherwise it
 // returns nil.
-func returnedTo(part *probe.Site, line *Line) *Condition {
+func innerCondition(part *probe.Site, line *Line) *Condition {
 	if len(line.Calls) == 0 {
 		return nil
 	}
@@ -105,7 +105,7 @@ func returnedTo(part *probe.Site, line *Line) *Condition {
 	if !isCall || !strings.HasSuffix(part.Text(), ")") || !strings.HasSuffix("."+callee, "."+call.Function.ShortName()) {
 		return nil
 	}
-	end := call.last()
+	end := call.lastLine()
 	if end == nil || len(end.Conditions) != 1 || end.Site.Text() != "return "+end.Conditions[0].Site.Text() {
 		return nil
 	}

@@ -21,15 +21,15 @@ const (
 	windowMin = 16 // the number of events that the first attempt goes back
 
 	// A history takes thousands of events to go back in a long run, so a Follower keeps a cluster of its own a little behind.
-	lagMin  = 128
-	lagMax  = 160  // beyond this, that cluster catches up
-	leapMax = 2048 // beyond this, the history's checkpoints are nearer
+	lagMin     = 128
+	lagMax     = 160  // beyond this, that cluster catches up
+	catchUpMax = 2048 // beyond this, the history's checkpoints are nearer
 )
 
 // Follower follows messages along one branch of a history. Call Use first.
 type Follower struct {
 	history     *history.History
-	line        []history.EventID // the branch
+	branch      []history.EventID // the branch
 	fingerprint core.Fingerprint  // at its end
 
 	base            *core.Cluster // a cache; nil at first
@@ -45,9 +45,9 @@ func (f *Follower) Use(h *history.History, end history.EventID) {
 		f.base = nil
 	}
 	f.history, f.fingerprint = h, h.Fingerprint(end)
-	f.line = slices.Grow(f.line[:0], h.Depth(end))[:h.Depth(end)]
-	for i := len(f.line) - 1; i >= 0; i-- {
-		f.line[i], end = end, h.Parent(end)
+	f.branch = slices.Grow(f.branch[:0], h.Depth(end))[:h.Depth(end)]
+	for i := len(f.branch) - 1; i >= 0; i-- {
+		f.branch[i], end = end, h.Parent(end)
 	}
 	if f.base != nil && !f.isBaseOnBranch() {
 		f.base = nil
@@ -56,39 +56,39 @@ func (f *Follower) Use(h *history.History, end history.EventID) {
 
 // uses reports whether the branch is already the one that ends with this event.
 func (f *Follower) uses(h *history.History, end history.EventID) bool {
-	if h != f.history || len(f.line) != h.Depth(end) {
+	if h != f.history || len(f.branch) != h.Depth(end) {
 		return false
 	}
-	return f.eventAt(len(f.line)) == end && f.fingerprint == h.Fingerprint(end)
+	return f.eventAt(len(f.branch)) == end && f.fingerprint == h.Fingerprint(end)
 }
 
 func (f *Follower) isBaseOnBranch() bool {
 	depth := f.base.Events()
-	return depth <= len(f.line) && f.history.Fingerprint(f.eventAt(depth)) == f.baseFingerprint
+	return depth <= len(f.branch) && f.history.Fingerprint(f.eventAt(depth)) == f.baseFingerprint
 }
 
 // Contains reports whether an event is on the branch.
 func (f *Follower) Contains(id history.EventID) bool {
 	depth := f.history.Depth(id)
-	return depth > 0 && depth <= len(f.line) && f.line[depth-1] == id
+	return depth > 0 && depth <= len(f.branch) && f.branch[depth-1] == id
 }
 
 // Journey returns the journey of Messages(e)[index]. The event must be on the branch. limit is Near or Far.
 func (f *Follower) Journey(e *replay.Event, index, limit int) *Journey {
 	m := Messages(e)[index]
 	depth := f.history.Depth(e.ID)
-	pick := func(s *sender) *Journey {
+	pick := func(s *senderWatcher) *Journey {
 		if s.event != e.ID || index >= len(s.messages) {
 			return nil
 		}
 		return s.all[s.messages[index].Raft]
 	}
-	if m.flight != nil {
-		depth = m.flight.Origin.Event
-		pick = func(s *sender) *Journey {
+	if m.inFlight != nil {
+		depth = m.inFlight.Origin.Event
+		pick = func(s *senderWatcher) *Journey {
 			for _, j := range s.all {
-				if isCopyOf(j.ID, m.flight.ID) {
-					j.ID = m.flight.ID
+				if isCopyOf(j.ID, m.inFlight.ID) {
+					j.ID = m.inFlight.ID
 					return j
 				}
 			}
@@ -101,7 +101,7 @@ func (f *Follower) Journey(e *replay.Event, index, limit int) *Journey {
 	}
 	for ; ; window *= 4 {
 		from := max(depth-window, 1)
-		s, c := newSender(m.From), f.clusterAt(from-1)
+		s, c := newSenderWatcher(m.From), f.clusterAt(from-1)
 		for d := from; d <= depth; d++ {
 			f.observe(s, c, f.eventAt(d), true)
 		}
@@ -118,18 +118,18 @@ func (f *Follower) Journey(e *replay.Event, index, limit int) *Journey {
 }
 
 // finish adds the stops that come after the cluster's latest event.
-func (f *Follower) finish(j *Journey, s *sender, c *core.Cluster, limit int) {
+func (f *Follower) finish(j *Journey, s *senderWatcher, c *core.Cluster, limit int) {
 	for ; j.ID == (core.MsgID{}) && j.last() < Handled; limit-- {
 		waits := j.has(WaitsForWrite, WaitsForApply)
 		switch {
-		case c.Events() == len(f.line) && waits:
+		case c.Events() == len(f.branch) && waits:
 			s.end(Stop{Kind: StillWaiting, Message: -1})
-		case c.Events() == len(f.line):
+		case c.Events() == len(f.branch):
 			s.end(Stop{Kind: StillQueued, Message: -1})
 		case limit == 0:
 			s.end(Stop{Kind: UnknownLater, Message: -1})
 		default:
-			id := f.line[c.Events()]
+			id := f.branch[c.Events()]
 			kind := f.history.Mark(id).Kind
 			f.observe(s, c, id, kind == core.KindReady && !waits || isThread(kind) && waits)
 		}
@@ -147,7 +147,7 @@ func (f *Follower) finish(j *Journey, s *sender, c *core.Cluster, limit int) {
 }
 
 // observe does the next event on the cluster. The sender sees it if it is wanted and is one of its node's, or takes the node down.
-func (f *Follower) observe(s *sender, c *core.Cluster, id history.EventID, wanted bool) {
+func (f *Follower) observe(s *senderWatcher, c *core.Cluster, id history.EventID, wanted bool) {
 	wanted = wanted && f.history.Mark(id).Node == s.id && !f.history.Silent(id)
 	if h := f.do(c, id, wanted); wanted {
 		s.observe(id, h)
@@ -158,10 +158,10 @@ func (f *Follower) observe(s *sender, c *core.Cluster, id history.EventID, wante
 }
 
 // do does the next event on a cluster.
-func (f *Follower) do(c *core.Cluster, id history.EventID, recorded bool) happening {
-	h := happening{event: f.history.Event(id)}
+func (f *Follower) do(c *core.Cluster, id history.EventID, recorded bool) execution {
+	h := execution{event: f.history.Event(id)}
 	if named := f.history.Mark(id).Message; named != (core.MsgID{}) {
-		h.flight, _ = c.Message(named)
+		h.inFlight, _ = c.Message(named)
 	}
 	do := func() {
 		var err error
@@ -182,7 +182,7 @@ func (f *Follower) do(c *core.Cluster, id history.EventID, recorded bool) happen
 func (f *Follower) clusterAt(depth int) *core.Cluster {
 	behind := max(depth-lagMin, 0)
 	switch {
-	case f.base == nil || depth < f.base.Events() || depth > f.base.Events()+leapMax:
+	case f.base == nil || depth < f.base.Events() || depth > f.base.Events()+catchUpMax:
 		if err := f.history.Seek(f.eventAt(behind)); err != nil {
 			panic("invariant: the branch is in the history: " + err.Error())
 		}
@@ -197,7 +197,7 @@ func (f *Follower) clusterAt(depth int) *core.Cluster {
 }
 
 func (f *Follower) advance(c *core.Cluster, depth int) {
-	for _, id := range f.line[c.Events():depth] {
+	for _, id := range f.branch[c.Events():depth] {
 		f.do(c, id, false)
 	}
 }
@@ -206,7 +206,7 @@ func (f *Follower) eventAt(depth int) history.EventID {
 	if depth == 0 {
 		return history.Start
 	}
-	return f.line[depth-1]
+	return f.branch[depth-1]
 }
 
 func clone(c *core.Cluster) *core.Cluster {

@@ -27,7 +27,7 @@ type Stop struct {
 	Copy   bool            // it happened to another copy of the message than the one that is followed
 	Reason core.LossReason // of the kind Lost, unless Copy is set
 
-	call, line int // the line's place in the event: the number of its call in calls.All, and its own number in that call
+	callIndex, lineIndex int // the line's place in the event: the number of its call in calls.All, and its own number in that call
 }
 
 // Kind says what happened at a Stop.
@@ -85,29 +85,29 @@ func (s Stop) Line(e *replay.Event) *calls.Line {
 	}
 	n := 0
 	for c := range calls.All(e.Calls...) {
-		if n == s.call && s.line < len(c.Lines) && c.Lines[s.line].Site == s.Site {
-			return c.Lines[s.line]
+		if n == s.callIndex && s.lineIndex < len(c.Lines) && c.Lines[s.lineIndex].Site == s.Site {
+			return c.Lines[s.lineIndex]
 		}
 		n++
 	}
 	return nil
 }
 
-// places numbers the calls of an event, so that a stop can name a line in any recording of it.
-type places map[*calls.Call]int
+// callIndexes numbers the calls of an event, so that a stop can name a line in any recording of it.
+type callIndexes map[*calls.Call]int
 
-func placesOf(roots []*calls.Call) places {
-	p := places{}
+func indexCalls(roots []*calls.Call) callIndexes {
+	p := callIndexes{}
 	for c := range calls.All(roots...) {
 		p[c] = len(p)
 	}
 	return p
 }
 
-// at returns the stop with a line, which may be nil.
-func (p places) at(s Stop, line *calls.Line) Stop {
+// withLine returns the stop with a line, which may be nil.
+func (p callIndexes) withLine(s Stop, line *calls.Line) Stop {
 	if line != nil {
-		s.Site, s.call, s.line = line.Site, p[line.In], slices.Index(line.In.Lines, line)
+		s.Site, s.callIndex, s.lineIndex = line.Site, p[line.In], slices.Index(line.In.Lines, line)
 	}
 	return s
 }

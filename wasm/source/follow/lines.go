@@ -23,7 +23,7 @@ const (
 	functionStep           = "raft.Step"
 )
 
-var functionsOfRoles = []string{"stepLeader", "stepCandidate", "stepFollower"}
+var stepFunctions = []string{"stepLeader", "stepCandidate", "stepFollower"}
 
 // These tokens tell the lines of those functions apart.
 const (
@@ -48,13 +48,13 @@ func findCall(roots []*calls.Call, function string) *calls.Call {
 
 // findLine returns the first line with these tokens that ran in a call, or nil. Unless round is nil, the search begins where a loop
 // comes to that message. The call may be nil.
-func findLine(c *calls.Call, tokens string, round *raftpb.Message) *calls.Line {
+func findLine(c *calls.Call, tokens string, loopMessage *raftpb.Message) *calls.Line {
 	if c == nil {
 		return nil
 	}
-	began := round == nil
+	began := loopMessage == nil
 	for _, line := range c.Lines {
-		began = began || slices.Contains(messagesIn(line.Values), round)
+		began = began || slices.Contains(messagesIn(line.Values), loopMessage)
 		if began && strings.Contains(line.Site.Text(), tokens) {
 			return line
 		}
@@ -71,7 +71,7 @@ func handler(c *calls.Call) (line *calls.Line, isCase bool) {
 	for _, child := range c.Children() {
 		name := child.Function.Name
 		isStepOfRaft := name == functionStep && c.Function.Name == functionDriverStep
-		if isStepOfRaft || slices.Contains(functionsOfRoles, name) {
+		if isStepOfRaft || slices.Contains(stepFunctions, name) {
 			return handler(child)
 		}
 	}
@@ -85,11 +85,11 @@ func handler(c *calls.Call) (line *calls.Line, isCase bool) {
 }
 
 // arrival returns the stop at which a call of RawNode.Step or raft.Step dealt with its message.
-func (p places) arrival(s Stop, step *calls.Call) Stop {
+func (p callIndexes) arrival(s Stop, step *calls.Call) Stop {
 	line, isCase := handler(step)
 	s.Kind = Handled
 	if line != nil && !isCase {
 		s.Kind = Ignored
 	}
-	return p.at(s, line)
+	return p.withLine(s, line)
 }

@@ -27,13 +27,13 @@ type Message struct {
 	Role     Role
 	Raft     *raftpb.Message
 	From, To core.NodeID   // To is 0 if a driver's deliberate bug has emptied the message
-	flight   *core.Message // set if it was in the network before the event
+	inFlight *core.Message // set if it was in the network before the event
 }
 
 // Messages returns the messages that can be followed from an event.
 func Messages(e *replay.Event) []Message {
 	flight, _ := e.Before.Message(core.MessageOf(e.Event))
-	return happening{event: e.Event, flight: flight, effects: e.Effects, calls: e.Calls}.messages()
+	return execution{event: e.Event, inFlight: flight, effects: e.Effects, calls: e.Calls}.messages()
 }
 
 // MessageAt returns the index of the message that matters at a line, which may be nil: the one that the line sends, or else the one
@@ -56,18 +56,18 @@ func MessageAt(messages []Message, line *calls.Line) int {
 	return 0
 }
 
-// happening is an event as it was done on some cluster.
-type happening struct {
-	event   core.Event
-	flight  *core.Message // the message that the event names, or nil
-	effects core.Effects
-	calls   []*calls.Call // nil if they were not recorded
+// execution is an event as it was done on some cluster.
+type execution struct {
+	event    core.Event
+	inFlight *core.Message // the message that the event names, or nil
+	effects  core.Effects
+	calls    []*calls.Call // nil if they were not recorded
 }
 
 // messages returns the same list, but for the addresses, each time that the event is done.
-func (h happening) messages() []Message {
+func (h execution) messages() []Message {
 	var list []Message
-	if m := h.flight; m != nil {
+	if m := h.inFlight; m != nil {
 		role := InNetwork
 		if _, lost := h.loss(m.ID); h.event.Kind() == core.KindDeliver && !lost {
 			role = Received
@@ -109,7 +109,7 @@ func (h happening) messages() []Message {
 }
 
 // keptForAdvance returns the messages that a node with synchronous writes has sent to itself, and that this Ready's Advance handles.
-func (h happening) keptForAdvance() []*raftpb.Message {
+func (h execution) keptForAdvance() []*raftpb.Message {
 	accept := findCall(h.calls, functionAccept)
 	if accept == nil {
 		return nil
@@ -125,13 +125,13 @@ func (h happening) keptForAdvance() []*raftpb.Message {
 	return list
 }
 
-func (h happening) ready() (core.ReadyTaken, bool) {
+func (h execution) ready() (core.ReadyTaken, bool) {
 	taken, ok := h.effects.First(core.KindReadyTaken).(core.ReadyTaken)
 	return taken, ok
 }
 
 // finished returns the operation that a thread has finished, or nil. A clean stop also finishes operations, but drops their responses.
-func (h happening) finished() *core.Operation {
+func (h execution) finished() *core.Operation {
 	if done, ok := h.effects.First(core.KindOperationDone).(core.OperationDone); ok && isThread(h.event.Kind()) {
 		return done.Operation
 	}
@@ -143,7 +143,7 @@ func isThread(kind core.EventKind) bool {
 }
 
 // sent returns the messages that the driver gave to the network, in order.
-func (h happening) sent() []*core.Message {
+func (h execution) sent() []*core.Message {
 	var list []*core.Message
 	for _, fx := range h.effects {
 		if sent, ok := fx.(core.MessageSent); ok && sent.Message.ID.Copy == 0 {
@@ -155,7 +155,7 @@ func (h happening) sent() []*core.Message {
 
 // departures returns the messages that the driver gave to the network, by the library's address for them. The network copies some
 // messages, but the driver sends those of a Ready, or of a thread, in their order.
-func (h happening) departures() map[*raftpb.Message]*core.Message {
+func (h execution) departures() map[*raftpb.Message]*core.Message {
 	sent := h.sent()
 	var order []*raftpb.Message
 	if taken, ok := h.ready(); ok {
@@ -176,7 +176,7 @@ func (h happening) departures() map[*raftpb.Message]*core.Message {
 	return byAddress
 }
 
-func (h happening) loss(id core.MsgID) (reason core.LossReason, lost bool) {
+func (h execution) loss(id core.MsgID) (reason core.LossReason, lost bool) {
 	for _, fx := range h.effects {
 		if loss, ok := fx.(core.MessageLost); ok && loss.Message.ID == id {
 			return loss.Reason, true
@@ -185,8 +185,8 @@ func (h happening) loss(id core.MsgID) (reason core.LossReason, lost bool) {
 	return 0, false
 }
 
-// broke reports whether a deliberate bug of the driver took effect.
-func (h happening) broke(b core.Break) bool {
+// breakActed reports whether a deliberate bug of the driver took effect.
+func (h execution) breakActed(b core.Break) bool {
 	return slices.ContainsFunc(h.effects, func(fx core.Effect) bool {
 		broken, ok := fx.(core.ContractBroken)
 		return ok && broken.Break == b

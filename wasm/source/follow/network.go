@@ -7,7 +7,7 @@ import (
 // addNetworkStops adds what happened to a message after the event at this depth has given it to the network. copies is the number of
 // its copies that are in flight then. Only the followed copy gets its line, which takes a replay.
 func (f *Follower) addNetworkStops(j *Journey, depth, copies int) {
-	for _, id := range f.line[depth:] {
+	for _, id := range f.branch[depth:] {
 		if copies == 0 {
 			return
 		}
@@ -41,22 +41,22 @@ func (f *Follower) addNetworkStops(j *Journey, depth, copies int) {
 		j.Stops = append(j.Stops, stop)
 	}
 	if copies > 0 {
-		arrived := false
+		hasEnded := false
 		for _, s := range j.Stops {
-			arrived = arrived || s.Kind >= Handled && !s.Copy
+			hasEnded = hasEnded || s.Kind >= Handled && !s.Copy
 		}
-		j.Stops = append(j.Stops, Stop{Kind: StillFlying, Message: -1, Copy: arrived})
+		j.Stops = append(j.Stops, Stop{Kind: StillFlying, Message: -1, Copy: hasEnded})
 	}
 }
 
 // withDetails returns a message's last stop with the line that handled it, or with the reason why it was lost.
 func (f *Follower) withDetails(stop Stop) Stop {
 	h := f.do(f.clusterAt(f.history.Depth(stop.Event)-1), stop.Event, stop.Kind == Handled)
-	if reason, lost := h.loss(h.flight.ID); lost {
+	if reason, lost := h.loss(h.inFlight.ID); lost {
 		stop.Reason = reason
 		return stop
 	}
-	return placesOf(h.calls).arrival(stop, findCall(h.calls, functionDriverStep))
+	return indexCalls(h.calls).arrival(stop, findCall(h.calls, functionDriverStep))
 }
 
 func isCopyOf(a, b core.MsgID) bool { return a.From == b.From && a.Seq == b.Seq }

@@ -9,29 +9,29 @@ import (
 	"glassraft/wasm/source/calls"
 )
 
-// sender watches one node while a cluster replays, and notes the stops of its messages until they reach the network. It knows them
+// senderWatcher watches one node while a cluster replays, and notes the stops of its messages until they reach the network. It knows them
 // by their addresses, which last only as long as that cluster.
-type sender struct {
+type senderWatcher struct {
 	id     core.NodeID
-	inside map[*raftpb.Message]*Journey // the messages that the node still holds
+	unsent map[*raftpb.Message]*Journey // the messages that the node still holds
 	all    map[*raftpb.Message]*Journey
 
 	// These describe the event that is being observed.
-	event    history.EventID
-	messages []Message
-	indexes  map[*raftpb.Message]int // in messages
-	places   places
+	event       history.EventID
+	messages    []Message
+	indexes     map[*raftpb.Message]int // in messages
+	callIndexes callIndexes
 }
 
-func newSender(id core.NodeID) *sender {
-	return &sender{id: id, inside: map[*raftpb.Message]*Journey{}, all: map[*raftpb.Message]*Journey{}}
+func newSenderWatcher(id core.NodeID) *senderWatcher {
+	return &senderWatcher{id: id, unsent: map[*raftpb.Message]*Journey{}, all: map[*raftpb.Message]*Journey{}}
 }
 
 // observe notes what an event of the node did to its messages.
-func (s *sender) observe(id history.EventID, h happening) {
-	s.event, s.messages, s.indexes, s.places = id, h.messages(), map[*raftpb.Message]int{}, placesOf(h.calls)
+func (s *senderWatcher) observe(id history.EventID, h execution) {
+	s.event, s.messages, s.indexes, s.callIndexes = id, h.messages(), map[*raftpb.Message]int{}, indexCalls(h.calls)
 	for i, m := range s.messages {
-		if m.flight == nil {
+		if m.inFlight == nil {
 			s.indexes[m.Raft] = i
 		}
 	}
@@ -43,7 +43,7 @@ func (s *sender) observe(id history.EventID, h happening) {
 		kind := WriteDone
 		if op.Apply {
 			kind = ApplyDone
-		} else if h.broke(core.BreakResponsesOutOfOrder) {
+		} else if h.breakActed(core.BreakResponsesOutOfOrder) {
 			kind = LeftEarly
 		}
 		for _, m := range op.Responses() {
@@ -54,17 +54,17 @@ func (s *sender) observe(id history.EventID, h happening) {
 		s.noteDeparture(h, m, flight)
 	}
 	if kind := h.event.Kind(); kind == core.KindReady || isThread(kind) {
-		s.noteOwnSteps(h)
+		s.noteSelfDeliveries(h)
 	}
-	for m := range s.inside {
+	for m := range s.unsent {
 		if m.GetTo() == raft.None {
 			s.add(m, Emptied, nil)
-			delete(s.inside, m)
+			delete(s.unsent, m)
 		}
 	}
 }
 
-func (s *sender) noteCreated(h happening) {
+func (s *senderWatcher) noteCreated(h execution) {
 	for c := range calls.All(h.calls...) {
 		switch name := c.Function.Name; {
 		case name == functionSend && len(c.Arguments) > 0:
@@ -86,7 +86,7 @@ func (s *sender) noteCreated(h happening) {
 	}
 }
 
-func (s *sender) noteReady(h happening, rd raft.Ready) {
+func (s *senderWatcher) noteReady(h execution, rd raft.Ready) {
 	collect := findCall(h.calls, functionCollect)
 	attach := findLine(findCall(h.calls, functionAppendRequest), tokensAttach, nil)
 	for _, m := range rd.Messages {
@@ -117,7 +117,7 @@ func (s *sender) noteReady(h happening, rd raft.Ready) {
 	}
 }
 
-func (s *sender) noteDeparture(h happening, m *raftpb.Message, flight *core.Message) {
+func (s *senderWatcher) noteDeparture(h execution, m *raftpb.Message, flight *core.Message) {
 	if h.event.Kind() == core.KindSendSnapshot {
 		s.begin(m, SentByDriver, nil)
 	}
@@ -130,11 +130,11 @@ func (s *sender) noteDeparture(h happening, m *raftpb.Message, flight *core.Mess
 		s.add(m, Left, nil)
 	}
 	s.journey(m).ID = flight.ID
-	delete(s.inside, m)
+	delete(s.unsent, m)
 }
 
-// noteOwnSteps notes the messages that reach the node itself without the network.
-func (s *sender) noteOwnSteps(h happening) {
+// noteSelfDeliveries notes the messages that reach the node itself without the network.
+func (s *senderWatcher) noteSelfDeliveries(h execution) {
 	for _, root := range h.calls {
 		var steps []*calls.Call
 		switch root.Function.Name {
@@ -145,35 +145,35 @@ func (s *sender) noteOwnSteps(h happening) {
 		}
 		for _, step := range steps {
 			for _, m := range messagesIn(step.Arguments) {
-				j := s.inside[m]
+				j := s.unsent[m]
 				if j == nil {
 					continue
 				}
 				if j.last() == WaitsForWrite {
 					s.add(m, LeftEarly, nil)
 				}
-				j.Stops = append(j.Stops, s.places.arrival(s.stop(m, Handled), step))
-				delete(s.inside, m)
+				j.Stops = append(j.Stops, s.callIndexes.arrival(s.stop(m, Handled), step))
+				delete(s.unsent, m)
 			}
 		}
 	}
 }
 
 // end ends the journeys of all messages that the node still holds.
-func (s *sender) end(last Stop) {
-	for _, j := range s.inside {
+func (s *senderWatcher) end(last Stop) {
+	for _, j := range s.unsent {
 		j.Stops = append(j.Stops, last)
 	}
-	clear(s.inside)
+	clear(s.unsent)
 }
 
-func (s *sender) begin(m *raftpb.Message, kind Kind, line *calls.Line) {
-	j := &Journey{From: s.id, To: core.NodeID(m.GetTo()), Stops: []Stop{s.places.at(s.stop(m, kind), line)}}
-	s.inside[m], s.all[m] = j, j
+func (s *senderWatcher) begin(m *raftpb.Message, kind Kind, line *calls.Line) {
+	j := &Journey{From: s.id, To: core.NodeID(m.GetTo()), Stops: []Stop{s.callIndexes.withLine(s.stop(m, kind), line)}}
+	s.unsent[m], s.all[m] = j, j
 }
 
 // journey returns the journey of a message, which may have begun before the replay did.
-func (s *sender) journey(m *raftpb.Message) *Journey {
+func (s *senderWatcher) journey(m *raftpb.Message) *Journey {
 	if s.all[m] == nil {
 		s.begin(m, UnknownEarlier, nil)
 		s.all[m].Stops[0] = Stop{Kind: UnknownEarlier, Message: -1}
@@ -181,12 +181,12 @@ func (s *sender) journey(m *raftpb.Message) *Journey {
 	return s.all[m]
 }
 
-func (s *sender) add(m *raftpb.Message, kind Kind, line *calls.Line) {
+func (s *senderWatcher) add(m *raftpb.Message, kind Kind, line *calls.Line) {
 	j := s.journey(m)
-	j.Stops = append(j.Stops, s.places.at(s.stop(m, kind), line))
+	j.Stops = append(j.Stops, s.callIndexes.withLine(s.stop(m, kind), line))
 }
 
-func (s *sender) stop(m *raftpb.Message, kind Kind) Stop {
+func (s *senderWatcher) stop(m *raftpb.Message, kind Kind) Stop {
 	i, listed := s.indexes[m]
 	if !listed {
 		i = -1

@@ -35,16 +35,16 @@ type found struct {
 	err  error
 }
 
-// searched caches all searches. It needs no lock, because only one goroutine may use a program with the traced copy.
-var searched = map[search]found{}
+// searchCache caches all searches. It needs no lock, because only one goroutine may use a program with the traced copy.
+var searchCache = map[search]found{}
 
 func (s search) find() found {
-	f, known := searched[s]
+	f, known := searchCache[s]
 	if !known {
 		if f.site, f.err = s.resolve(); f.err != nil {
 			f.err = fmt.Errorf("anchor %q: %w", s.anchor, f.err)
 		}
-		searched[s] = f
+		searchCache[s] = f
 	}
 	return f
 }
@@ -110,7 +110,7 @@ func function(name string) *probe.Site {
 
 // Check returns an error for each anchor and name of a function in this package that doesn't fit the library.
 func Check() error {
-	for _, d := range decisions {
+	for _, d := range outcomes {
 		d.when.site()
 		d.at.site()
 	}
@@ -121,7 +121,7 @@ func Check() error {
 		a.line()
 	}
 	var errs []error
-	for s, f := range searched {
+	for s, f := range searchCache {
 		if s.anchor != "" {
 			errs = append(errs, f.err)
 		}

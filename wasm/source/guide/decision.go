@@ -23,7 +23,7 @@ func Decision(e *replay.Event) *calls.Line {
 	for i, line := range lines {
 		latest[line.Site] = i + 1
 	}
-	for _, d := range decisions {
+	for _, d := range outcomes {
 		i := d.when.lastIn(lines[:latest[d.when.line()]])
 		if i >= 0 && d.at.anchor != "" {
 			i = d.at.lastIn(lines[:i+1])
@@ -50,7 +50,7 @@ func linesOf(e *replay.Event) (lines []*calls.Line) {
 	var add func([]*calls.Call)
 	add = func(list []*calls.Call) {
 		for _, c := range list {
-			if c.Panic == "" && isAside(c) {
+			if c.Panic == "" && isLookUp(c) {
 				continue
 			}
 			for _, line := range c.Lines {
@@ -87,19 +87,19 @@ func causeOfPanic(lines []*calls.Line) *calls.Line {
 	return line
 }
 
-// sign is something that a run of a line can show: that it ran at all, or the result of a part of its condition.
-type sign struct {
+// observation is something that a run of a line can show: that it ran at all, or the result of a part of its condition.
+type observation struct {
 	anchor        anchor
 	isPart, holds bool
 }
 
-func ran(a anchor) sign   { return sign{anchor: a} }
-func holds(a anchor) sign { return sign{a, true, true} }
-func fails(a anchor) sign { return sign{a, true, false} }
+func ran(a anchor) observation   { return observation{anchor: a} }
+func holds(a anchor) observation { return observation{a, true, true} }
+func fails(a anchor) observation { return observation{a, true, false} }
 
-func (s sign) site() *probe.Site { return search{s.anchor, s.isPart}.find().site }
+func (s observation) site() *probe.Site { return search{s.anchor, s.isPart}.find().site }
 
-func (s sign) line() *probe.Site {
+func (s observation) line() *probe.Site {
 	site := s.site()
 	if site != nil && s.isPart {
 		return site.Parent
@@ -108,7 +108,7 @@ func (s sign) line() *probe.Site {
 }
 
 // lastIn returns the index of the last line that shows the sign, or -1.
-func (s sign) lastIn(lines []*calls.Line) int {
+func (s observation) lastIn(lines []*calls.Line) int {
 	site := s.site()
 	shows := func(c calls.Condition) bool { return c.Site == site && c.Holds == s.holds }
 	for i, line := range slices.Backward(lines) {

@@ -35,7 +35,7 @@ func Interventions(e *replay.Event) []Intervention {
 	}
 	for _, id := range nodes {
 		if node, err := e.After.Node(id); err == nil {
-			n.addUnusedDefects(node)
+			n.addInactiveDefects(node)
 			n.timeout(node)
 		}
 	}
@@ -53,8 +53,8 @@ const (
 	takesCommit     anchor = "raft.handleHeartbeat: commitTo"
 )
 
-// switches says for each rule which line is deceived, and how. core/rules_driver.go does it. A text takes the rule's title and the node.
-var switches = map[core.Rule]struct {
+// disabledRuleNotes says for each rule which line is deceived, and how. core/rules_driver.go does it. A text takes the rule's title and the node.
+var disabledRuleNotes = map[core.Rule]struct {
 	at   anchor
 	text say.Text
 }{
@@ -82,8 +82,8 @@ var switches = map[core.Rule]struct {
 		"“{rule}” is switched off on {node}. Glassraft records a yes from every voter, and repeats the node’s own vote to make the library count again."},
 }
 
-// misled has the line at which the library meets a deliberate bug of the driver. The other bugs act outside the library.
-var misled = map[core.Break]anchor{
+// breakAnchors has the line at which the library meets a deliberate bug of the driver. The other bugs act outside the library.
+var breakAnchors = map[core.Break]anchor{
 	core.BreakAppliedUnset:            "newRaft: c.Applied >",
 	core.BreakAppliedUnsetGuarded:     "newRaft: c.Applied >",
 	core.BreakAppliedTooHigh:          "newRaft: c.Applied >",
@@ -97,10 +97,10 @@ func interventionAnchors() []anchor {
 	list := []anchor{
 		drawsTimeout, comparesTimeout, stepsMessage, loadsCommit, getsSnapshot, checksReadMode, takesCommit,
 	}
-	for _, s := range switches {
+	for _, s := range disabledRuleNotes {
 		list = append(list, s.at)
 	}
-	for _, a := range misled {
+	for _, a := range breakAnchors {
 		list = append(list, a)
 	}
 	return list
@@ -136,16 +136,16 @@ func (n *notes) ran(a anchor) bool { return a != "" && ran(a).lastIn(n.lines) >=
 func (n *notes) effect(fx core.Effect) {
 	switch fx := fx.(type) {
 	case core.RuleIgnored:
-		n.add(switches[fx.Rule].at, say.Fill(switches[fx.Rule].text, fx.Rule.Title(), fx.Node))
+		n.add(disabledRuleNotes[fx.Rule].at, say.Fill(disabledRuleNotes[fx.Rule].text, fx.Rule.Title(), fx.Node))
 	case core.ContractBroken:
 		if fx.Emptied {
 			n.add("", say.Fill("The driver of {node} has a deliberate bug: after this call, it empties the message, which the library still holds.", fx.Node))
 		} else {
 			// Translators: {does} is a phrase without a subject that says what the buggy driver does.
-			n.add(misled[fx.Break], say.Fill("The driver of {node} has a deliberate bug: it {does}.", fx.Node, fx.Break.Does()))
+			n.add(breakAnchors[fx.Break], say.Fill("The driver of {node} has a deliberate bug: it {does}.", fx.Node, fx.Break.Does()))
 		}
 	case core.MessageSent:
-		if _, ready := n.event.Event.(core.Ready); ready && isRaised(fx.Message) {
+		if _, ready := n.event.Event.(core.Ready); ready && hasRaisedCommit(fx.Message) {
 			n.add("", say.Fill("“{rule}” is switched off on {node}. Glassraft raises the commit index in its heartbeats after they have left the library.",
 				core.RuleCommitWithinMatch.Title(), fx.Message.From()))
 		}
@@ -167,8 +167,8 @@ func (n *notes) effect(fx core.Effect) {
 	}
 }
 
-// isRaised reports whether a message is a heartbeat whose commit index Glassraft has raised.
-func isRaised(m *core.Message) bool {
+// hasRaisedCommit reports whether a message is a heartbeat whose commit index Glassraft has raised.
+func hasRaisedCommit(m *core.Message) bool {
 	return m.Raft.GetType() == raftpb.MsgHeartbeat && m.Raft.GetRejectHint() > 0
 }
 
@@ -183,14 +183,14 @@ func (n *notes) panicked(fx core.NodePanicked) {
 	n.list = append(n.list, note)
 }
 
-// addUnusedDefects notes the switches and bugs of a node that have not acted in this event.
-func (n *notes) addUnusedDefects(node *core.Node) {
+// addInactiveDefects notes the switches and bugs of a node that have not acted in this event.
+func (n *notes) addInactiveDefects(node *core.Node) {
 	for _, rule := range node.Options().Without.List() {
 		acted := slices.ContainsFunc(n.event.Effects, func(fx core.Effect) bool {
 			ignored, is := fx.(core.RuleIgnored)
 			return is && ignored.Rule == rule
 		})
-		switch at := switches[rule].at; {
+		switch at := disabledRuleNotes[rule].at; {
 		case rule == core.RuleReadMajority && !node.Options().LeaseReads && n.ran(checksReadMode):
 			n.add(checksReadMode, say.Fill("“{rule}” is switched off on {node}. Glassraft has set the leader to lease-based reads from outside.", rule.Title(), node.ID()))
 		case acted || !n.ran(at):
@@ -237,7 +237,7 @@ func (n *notes) input() {
 		n.add("", "The library has not asked for this snapshot. Glassraft builds the message itself.")
 	case core.Deliver:
 		m, err := n.event.Before.Message(e.Msg)
-		if err == nil && isRaised(m) && n.ran(takesCommit) && n.event.Effects.First(core.KindRuleIgnored) == nil {
+		if err == nil && hasRaisedCommit(m) && n.ran(takesCommit) && n.event.Effects.First(core.KindRuleIgnored) == nil {
 			n.add(takesCommit, "Glassraft had raised the commit index in this heartbeat, and has put back the one that the leader’s library chose.")
 		}
 	}

@@ -1,12 +1,12 @@
 package guide
 
-// decision recognises an outcome by the sign when. The line with that sign decided, unless at is set. Then it is the last line up
+// outcome recognises an outcome by the sign when. The line with that sign decided, unless at is set. Then it is the last line up
 // to there that shows at, and the row applies only if there is one.
-type decision struct{ when, at sign }
+type outcome struct{ when, at observation }
 
-// decisions lists the outcomes. An event often has several, so the first row that applies wins: rare and weighty outcomes come
+// outcomes lists the outcomes. An event often has several, so the first row that applies wins: rare and weighty outcomes come
 // before the routine that goes with them.
-var decisions = []decision{
+var outcomes = []outcome{
 	// A node starts.
 	{when: ran("newRaft: r.loadState(")},
 	{when: ran("newRaft: r.becomeFollower(")},

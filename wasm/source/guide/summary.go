@@ -78,17 +78,17 @@ var summaries = map[string]func(*calls.Call) say.Text{
 		first := c.Lines[0].Conditions[0] // compares the new index with Match
 		if first.Holds {
 			// Translators: A match index or a commit index doesn't change.
-			return ofFollower(c, say.Fill("stays {index}", first.Right))
+			return prefixWithFollower(c, say.Fill("stays {index}", first.Right))
 		}
-		return ofFollower(c, first.Right+" → "+first.Left)
+		return prefixWithFollower(c, first.Right+" → "+first.Left)
 	},
 	"Progress.MaybeDecrTo": func(c *calls.Call) say.Text {
 		if next := assigned(c, "pr.Next"); next != "" {
 			// Translators: The leader's next index for a follower.
-			return ofFollower(c, say.Fill("next is {index}", next))
+			return prefixWithFollower(c, say.Fill("next is {index}", next))
 		}
 		// Translators: Said of a rejection that a leader gets.
-		return ofFollower(c, "outdated")
+		return prefixWithFollower(c, "outdated")
 	},
 	"raft.maybeCommit": func(*calls.Call) say.Text { return "" }, // It only passes on the result of its child.
 	"raftLog.commitTo": func(c *calls.Call) say.Text {
@@ -158,8 +158,8 @@ func messageCount(c *calls.Call) say.Text {
 	return say.Count(n, "{n} message", "{n} messages")
 }
 
-// ofFollower puts the sender of the response that the caller handles in front of a text.
-func ofFollower(c *calls.Call, text say.Text) say.Text {
+// prefixWithFollower puts the sender of the response that the caller handles in front of a text.
+func prefixWithFollower(c *calls.Call, text say.Text) say.Text {
 	if caller := c.Parent(); caller != nil && len(caller.Arguments) > 0 && caller.Arguments[0].Message.GetFrom() != 0 {
 		return say.Fill("{name}: {value}", core.NodeID(caller.Arguments[0].Message.GetFrom()), text)
 	}

@@ -24,8 +24,8 @@ type Row struct {
 
 // Tree returns the calls of an event with repeated calls folded. Unless small is set, it leaves out small helpers, but never the call
 // that decided, nor those that lead to it.
-func Tree(e *replay.Event, small bool) []*Row {
-	f := folder{small: small, deciding: map[*calls.Call]bool{}}
+func Tree(e *replay.Event, showSmall bool) []*Row {
+	f := treeBuilder{showSmall: showSmall, deciding: map[*calls.Call]bool{}}
 	if line := Decision(e); line != nil {
 		for c := line.In; c != nil; c = c.Parent() {
 			f.deciding[c] = true
@@ -34,24 +34,24 @@ func Tree(e *replay.Event, small bool) []*Row {
 	return f.add(nil, e.Calls)
 }
 
-type folder struct {
-	small    bool
-	deciding map[*calls.Call]bool // the call that decided, and its callers
+type treeBuilder struct {
+	showSmall bool
+	deciding  map[*calls.Call]bool // the call that decided, and its callers
 }
 
 // add appends the rows of some calls.
-func (f folder) add(rows []*Row, list []*calls.Call) []*Row {
+func (f treeBuilder) add(rows []*Row, list []*calls.Call) []*Row {
 	for _, c := range list {
-		switch shown := f.small || f.deciding[c]; {
-		case !shown && isAside(c):
+		switch shown := f.showSmall || f.deciding[c]; {
+		case !shown && isLookUp(c):
 		case !shown && c.Caller != nil && !mainCalls[c.Function.Name]:
 			rows = f.add(rows, c.Children())
 		default:
 			row := &Row{Call: c, Name: nameOf(c.Function), Summary: summary(c), IsCode: hasOnlyValues(c), Repeats: 1}
-			if shown || c.Function.Name != replaysChanges {
+			if shown || c.Function.Name != restoreFunction {
 				row.Children = f.add(nil, c.Children())
 			}
-			if n := len(rows) - 1; n >= 0 && !f.deciding[rows[n].Call] && didTheSame(rows[n], row) {
+			if n := len(rows) - 1; n >= 0 && !f.deciding[rows[n].Call] && isRepeat(rows[n], row) {
 				row.Repeats += rows[n].Repeats
 				rows = rows[:n]
 			}
@@ -61,18 +61,18 @@ func (f folder) add(rows []*Row, list []*calls.Call) []*Row {
 	return rows
 }
 
-// didTheSame reports whether two calls ran the same lines and look the same in the tree. Their values may differ.
-func didTheSame(a, b *Row) bool {
+// isRepeat reports whether two calls ran the same lines and look the same in the tree. Their values may differ.
+func isRepeat(a, b *Row) bool {
 	if a.Call.Function != b.Call.Function || a.Call.Node != b.Call.Node || a.Summary != b.Summary {
 		return false
 	}
 	sameLine := func(a, b *calls.Line) bool { return a.Site == b.Site }
-	sameRow := func(a, b *Row) bool { return a.Repeats == b.Repeats && didTheSame(a, b) }
+	sameRow := func(a, b *Row) bool { return a.Repeats == b.Repeats && isRepeat(a, b) }
 	return slices.EqualFunc(a.Call.Lines, b.Call.Lines, sameLine) && slices.EqualFunc(a.Children, b.Children, sameRow)
 }
 
-// isAside reports whether a call only looks something up, for the driver or for a line of the library's log.
-func isAside(c *calls.Call) bool {
+// isLookUp reports whether a call only looks something up, for the driver or for a line of the library's log.
+func isLookUp(c *calls.Call) bool {
 	if c.Caller != nil {
 		return strings.Contains(c.Caller.Site.Text(), ".logger.") && !strings.Contains(c.Caller.Site.Text(), "func(")
 	}
@@ -82,8 +82,8 @@ func isAside(c *calls.Call) bool {
 // lookUps are the methods of a node that change nothing.
 var lookUps = set("RawNode.HasReady RawNode.Status RawNode.BasicStatus RawNode.WithProgress")
 
-// replaysChanges is the function that builds a configuration by adding its members one by one. Those changes are not real ones.
-const replaysChanges = "Restore"
+// restoreFunction is the function that builds a configuration by adding its members one by one. Those changes are not real ones.
+const restoreFunction = "Restore"
 
 // mainCalls are the functions that are not small helpers, apart from those that the driver calls.
 var mainCalls = set(`
@@ -119,24 +119,24 @@ func functionNames() []string {
 		slices.Collect(maps.Keys(dispatchers)), slices.Collect(maps.Keys(summaries)))
 }
 
-// namesakes counts the declared functions with each short name.
-var namesakes map[string]int
+// shortNameCounts counts the declared functions with each short name.
+var shortNameCounts map[string]int
 
 // nameOf returns a function's name, with its receiver if the name alone could mean another function, or if it is a node's API.
 func nameOf(f *probe.Site) string {
-	if namesakes == nil {
-		namesakes = map[string]int{}
+	if shortNameCounts == nil {
+		shortNameCounts = map[string]int{}
 		for _, s := range probe.Library().Sites[1:] {
 			if s.Parent == nil {
-				namesakes[s.ShortName()]++
+				shortNameCounts[s.ShortName()]++
 			}
 		}
 	}
 	isCalledByDrivers := strings.HasPrefix(f.Name, "RawNode.") && token.IsExported(f.ShortName())
 	switch {
-	case f.Name == replaysChanges:
+	case f.Name == restoreFunction:
 		return "confchange." + f.Name
-	case f.Parent == nil && (namesakes[f.ShortName()] > 1 || isCalledByDrivers):
+	case f.Parent == nil && (shortNameCounts[f.ShortName()] > 1 || isCalledByDrivers):
 		return f.Name
 	}
 	return f.ShortName()

@@ -31,30 +31,30 @@ const (
 )
 
 var browseCommands = commands{
-	commandInput: local(func(m *Model, query string) {
+	commandInput: withoutRequest(func(m *Model, query string) {
 		m.browse.query, m.browse.chosen = query, ""
 		m.browse.results, m.browse.hidden = search(query)
 	}),
-	commandBrowseView: local(func(m *Model, index string) {
+	commandBrowseView: withoutRequest(func(m *Model, index string) {
 		if view := item(browseViews, index); view != nil {
 			m.browse = browseState{view: slices.Index(browseViews, view), runs: m.browse.runs}
 		}
 	}),
-	commandEntry: local(func(m *Model, key string) {
+	commandEntry: withoutRequest(func(m *Model, key string) {
 		list := m.entries()
 		if i := indexOfEntry(list, key); i >= 0 {
 			m.choose(list[i])
 			m.listing.reveal()
 		}
 	}),
-	commandAbove: local(func(m *Model, id string) {
+	commandAbove: withoutRequest(func(m *Model, id string) {
 		if site := siteByID(id); site != nil {
 			m.goToSite(site)
 			m.listing.focus()
 		}
 	}),
-	commandEntryKey: local((*Model).pressInEntries),
-	commandIndex:    local(func(m *Model, _ string) { m.browse.runs.playPart() }),
+	commandEntryKey: withoutRequest((*Model).handleEntryKey),
+	commandIndex:    withoutRequest(func(m *Model, _ string) { m.browse.runs.playBatch() }),
 	commandOpenRun:  (*Model).openRun,
 }
 
@@ -78,8 +78,8 @@ func (m *Model) choose(e entry) {
 	m.moveTo(e.at)
 }
 
-// pressInEntries moves in the list. The file follows at once, and Enter takes the focus there.
-func (m *Model) pressInEntries(key string) {
+// handleEntryKey moves in the list. The file follows at once, and Enter takes the focus there.
+func (m *Model) handleEntryKey(key string) {
 	list := m.entries()
 	if len(list) == 0 {
 		return
@@ -163,7 +163,7 @@ func (m *Model) drawEntries(g *vdom.Group, parent string, list []entry) {
 			"data-source", commandEntry, "data-arg", e.key, "data-in-view", when(isChosen, e.key), "data-testid", "source-entry")
 		g.AddText(option, option+".title", either(e.isCode, "code", "span"), e.title, "class", "title")
 		if e.place != "" {
-			g.AddText(option, option+".place", "span", e.place, "class", "place", "translate", when(e.at.site != nil || e.at.row > 0, "no"))
+			g.AddText(option, option+".place", "span", e.place, "class", "place", "translate", when(e.at.site != nil || e.at.lineNumber > 0, "no"))
 		}
 		if e.about != "" {
 			g.AddText(option, option+".about", "span", e.about, "class", "detail")

@@ -48,7 +48,7 @@ func questionEntries() (list []entry) {
 			group:    l.Topic,
 			title:    l.Question,
 			place:    l.Line.Place(),
-			keywords: withShown(l.Topic) + " " + withShown(l.Answer),
+			keywords: withTranslation(l.Topic) + " " + withTranslation(l.Answer),
 			at:       positionOf(l.Line),
 		})
 	}
@@ -65,7 +65,7 @@ func ruleEntries() (list []entry) {
 					group:    section.Title,
 					title:    it.Title,
 					place:    line.Place(),
-					keywords: withShown(it.Text) + " " + it.Lesson,
+					keywords: withTranslation(it.Text) + " " + it.Lesson,
 					at:       positionOf(line),
 				})
 			}

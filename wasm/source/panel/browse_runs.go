@@ -15,8 +15,8 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// partEvents is the number of events after which the work on the index gives way to the user. That takes a browser about 0.1 s.
-const partEvents = 500
+// batchEvents is the number of events after which the work on the index gives way to the user. That takes a browser about 0.1 s.
+const batchEvents = 500
 
 // runsState holds the index of the known runs. It is made when it is first needed.
 type runsState struct{ index *reach.Index }
@@ -29,11 +29,11 @@ func (r *runsState) complete() *reach.Index {
 	return r.index
 }
 
-func (r *runsState) playPart() {
+func (r *runsState) playBatch() {
 	if r.index == nil {
 		r.index = reach.NewIndex(reach.Runs())
 	}
-	for events := 0; events < partEvents && !r.index.Complete(); {
+	for events := 0; events < batchEvents && !r.index.Complete(); {
 		events += r.index.PlayNext()
 	}
 }
@@ -132,9 +132,9 @@ func (m *Model) drawBrowseCard(g *vdom.Group, card string, site *probe.Site) {
 		return
 	}
 	argument := strconv.Itoa(site.ID)
-	if part, holds := tellingResult(site); part != nil {
-		if telling, found := index.FindResult(part, holds); found && !telling.Run.IsFaulty() {
-			hit, argument = telling, fmt.Sprint(part.ID, " ", holds)
+	if part, holds := illustrativeResult(site); part != nil {
+		if illustrative, found := index.FindResult(part, holds); found && !illustrative.Run.IsFaulty() {
+			hit, argument = illustrative, fmt.Sprint(part.ID, " ", holds)
 		}
 	}
 	offer := g.Add(card, card+".offer", "div", "class", "offer")
@@ -151,19 +151,19 @@ func (m *Model) drawBrowseCard(g *vdom.Group, card string, site *probe.Site) {
 	drawResults(g, card, index, site)
 }
 
-// tellingWhenFalse lists the functions whose rule of Figure 2 shows when its condition doesn't hold.
-var tellingWhenFalse = []string{"raftLog.isUpToDate", "raftLog.maybeCommit", "readOnly.maybeAdvance"}
+// illustrativeWhenFalse lists the functions whose rule of Figure 2 shows when its condition doesn't hold.
+var illustrativeWhenFalse = []string{"raftLog.isUpToDate", "raftLog.maybeCommit", "readOnly.maybeAdvance"}
 
-// tellingResult returns the part of a line's condition, and its result, that show what the line is there for. Usually the whole condition
+// illustrativeResult returns the part of a line's condition, and its result, that show what the line is there for. Usually the whole condition
 // holds then. The part is nil if there is no single way for that.
-func tellingResult(line *probe.Site) (part *probe.Site, holds bool) {
+func illustrativeResult(line *probe.Site) (part *probe.Site, holds bool) {
 	parts := conditionsOf(line)
 	switch {
 	case len(parts) == 0:
 		return nil, false
-	case slices.Contains(tellingWhenFalse, line.Declaration().Name) && len(guide.RulesAt(line)) > 0:
+	case slices.Contains(illustrativeWhenFalse, line.Declaration().Name) && len(guide.RulesAt(line)) > 0:
 		return parts[len(parts)-1], false
-	case slices.Contains(jointsOf(parts), "||"):
+	case slices.Contains(operatorsOf(parts), "||"):
 		return nil, false
 	}
 	return parts[len(parts)-1], true

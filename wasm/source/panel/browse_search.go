@@ -65,7 +65,7 @@ func matchingFiles(words []string) (list []entry) {
 func bestAnswers(group say.Text, list []entry, query string) (best []entry) {
 	asked, scores := stems(query), map[string]int{}
 	for _, e := range list {
-		title, keywords, found := stems(withShown(e.title)), stems(e.keywords), 0
+		title, keywords, found := stems(withTranslation(e.title)), stems(e.keywords), 0
 		for _, word := range asked {
 			first, size := utf8.DecodeRuneInString(word)
 			isSingle := isUnspaced(first) && size == len(word) // It may be either half of a pair.
@@ -90,8 +90,8 @@ func bestAnswers(group say.Text, list []entry, query string) (best []entry) {
 	return best[:min(len(best), answersMax)]
 }
 
-// withShown returns a text followed by its translation, so that a search finds it in both languages.
-func withShown(text string) string {
+// withTranslation returns a text followed by its translation, so that a search finds it in both languages.
+func withTranslation(text string) string {
 	if shown := say.Shown(text); shown != text {
 		return text + " " + shown
 	}
@@ -101,8 +101,8 @@ func withShown(text string) string {
 // isUnspaced reports whether a character is Chinese or Japanese. Those languages have no spaces between their words.
 func isUnspaced(r rune) bool { return r >= 0x3040 && r <= 0x9fff && unicode.IsLetter(r) }
 
-// inPairs replaces each stretch of unspaced characters with its overlapping pairs, which stand in for its words. A single one stays.
-func inPairs(text string) string {
+// toBigrams replaces each stretch of unspaced characters with its overlapping pairs, which stand in for its words. A single one stays.
+func toBigrams(text string) string {
 	var out []rune
 	runes := []rune(" " + text + " ")
 	for i, r := range runes {
@@ -129,7 +129,7 @@ var synonyms = map[string]string{"reject": "refus", "rejection": "refus", "refus
 // stems returns the words of a text without their endings, and without fillers.
 func stems(text string) (list []string) {
 	separates := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
-	for word := range strings.FieldsFuncSeq(inPairs(strings.ToLower(text)), separates) {
+	for word := range strings.FieldsFuncSeq(toBigrams(strings.ToLower(text)), separates) {
 		if slices.Contains(fillers, word) {
 			continue
 		}
@@ -200,5 +200,5 @@ func positionOfLine(file *probe.File, number int) position {
 			return positionOf(site)
 		}
 	}
-	return position{file: file, row: number}
+	return position{file: file, lineNumber: number}
 }

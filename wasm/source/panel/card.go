@@ -66,14 +66,14 @@ func drawConditions(g *vdom.Group, card string, line *calls.Line, cutOff bool) {
 		return
 	}
 	list := g.Add(card, card+".conditions", "ul", "class", "conditions")
-	joints := jointsOf(parts)
+	operators := operatorsOf(parts)
 	for i, part := range parts {
 		at := slices.IndexFunc(line.Conditions, func(c calls.Condition) bool { return c.Site == part })
 		isInner := slices.ContainsFunc(parts[:i], func(outer *probe.Site) bool { return outer.To >= part.To })
 		row := g.Add(list, fmt.Sprint(list, ".", i), "li", "class", strings.TrimSpace(when(at < 0, "skipped")+when(isInner, " inner")))
 		about := g.Add(row, row+".about", "span", "class", "about-part")
-		if slices.Contains(joints, "||") && joints[i] != "" {
-			g.AddText(about, row+".joint", "code", joints[i], "class", "joint")
+		if slices.Contains(operators, "||") && operators[i] != "" {
+			g.AddText(about, row+".joint", "code", operators[i], "class", "joint")
 		}
 		code := strings.Join(strings.Fields(part.Text()), " ")
 		if meaning := guide.Meaning(part); meaning != "" {
@@ -95,18 +95,18 @@ func drawConditions(g *vdom.Group, card string, line *calls.Line, cutOff bool) {
 	}
 }
 
-// jointsOf returns the operator in front of each part of a condition: "&&", "||" or "".
-func jointsOf(parts []*probe.Site) []string {
-	joints := make([]string, len(parts))
+// operatorsOf returns the operator in front of each part of a condition: "&&", "||" or "".
+func operatorsOf(parts []*probe.Site) []string {
+	operators := make([]string, len(parts))
 	for i, part := range parts[1:] {
 		if before := parts[i]; before.To <= part.From {
 			between := part.File.Text[before.To:part.From]
 			if at := strings.IndexAny(between, "&|"); at >= 0 && at+1 < len(between) && between[at] == between[at+1] {
-				joints[i+1] = between[at : at+2]
+				operators[i+1] = between[at : at+2]
 			}
 		}
 	}
-	return joints
+	return operators
 }
 
 // drawCalls draws a button for each call that the line made, small ones included.
@@ -122,7 +122,7 @@ func (m *Model) drawCalls(g *vdom.Group, card string, line *calls.Line) {
 		if len(c.Results) > 0 {
 			name += " → " + valuesText(c.Results)
 		}
-		addButton(g, list, fmt.Sprint(list, ".", i), name, commandEnter, m.tree.name(c), "class", "source-link", "translate", "no", "data-testid", "source-enter")
+		addButton(g, list, fmt.Sprint(list, ".", i), name, commandEnter, m.tree.callID(c), "class", "source-link", "translate", "no", "data-testid", "source-enter")
 	}
 }
 

@@ -31,45 +31,45 @@ const (
 type commands map[string]func(m *Model, argument string) Request
 
 var ownCommands = commands{
-	commandSite: local(func(m *Model, id string) {
+	commandSite: withoutRequest(func(m *Model, id string) {
 		if site := siteByID(id); site != nil {
 			m.goToSite(site)
 		}
 	}),
-	commandRunOf: local(func(m *Model, id string) {
+	commandRunOf: withoutRequest(func(m *Model, id string) {
 		if site := siteByID(id); site != nil {
 			m.goToRunOf(site)
 		}
 	}),
-	commandLine: local(func(m *Model, id string) {
+	commandLine: withoutRequest(func(m *Model, id string) {
 		if line := m.nearestRuns()[siteByID(id)].line; line != nil {
 			m.goToLine(line)
 			m.listing.focus()
 		}
 	}),
-	commandEnter: local(func(m *Model, name string) {
+	commandEnter: withoutRequest(func(m *Model, name string) {
 		if c := m.tree.call(name); c != nil {
 			m.goToStart(c)
 			m.listing.focus()
 		}
 	}),
-	commandKey:     local((*Model).step),
-	commandCall:    local((*Model).selectCall),
-	commandToggle:  local((*Model).toggleCall),
-	commandTreeKey: local((*Model).pressInTree),
-	commandSmall:   local(func(m *Model, _ string) { m.toggleSmall() }),
-	commandWhole: local(func(m *Model, _ string) {
+	commandKey:     withoutRequest((*Model).step),
+	commandCall:    withoutRequest((*Model).selectCall),
+	commandToggle:  withoutRequest((*Model).toggleCall),
+	commandTreeKey: withoutRequest((*Model).handleTreeKey),
+	commandSmall:   withoutRequest(func(m *Model, _ string) { m.toggleSmall() }),
+	commandWhole: withoutRequest(func(m *Model, _ string) {
 		m.listing.whole = !m.listing.whole
 		m.moves++
 	}),
-	commandUnfold: local(func(m *Model, line string) {
+	commandUnfold: withoutRequest(func(m *Model, line string) {
 		if n, err := strconv.Atoi(line); err == nil {
 			m.listing.unfolded = append(m.listing.unfolded, n)
 			m.listing.focus()
 		}
 	}),
-	commandLicence: local(func(m *Model, _ string) { m.showsLicence = !m.showsLicence }),
-	commandBrowse: local(func(m *Model, _ string) {
+	commandLicence: withoutRequest(func(m *Model, _ string) { m.showsLicence = !m.showsLicence }),
+	commandBrowse: withoutRequest(func(m *Model, _ string) {
 		m.browsing = !m.browsing
 		if m.browsing {
 			m.moveTo(position{file: m.at.file, site: m.at.site})
@@ -89,8 +89,8 @@ func (m *Model) Do(command, argument string) Request {
 	return Request{}
 }
 
-// local makes a command of a function that asks nothing of the page.
-func local(do func(m *Model, argument string)) func(*Model, string) Request {
+// withoutRequest makes a command of a function that asks nothing of the page.
+func withoutRequest(do func(m *Model, argument string)) func(*Model, string) Request {
 	return func(m *Model, argument string) Request {
 		do(m, argument)
 		return Request{}

@@ -67,7 +67,7 @@ func (m *Model) drawHeader(g *vdom.Group, parent string) {
 func (m *Model) drawNotices(g *vdom.Group, parent string, listed []listedRow) {
 	if m.event == nil {
 		if m.err != nil && m.at.file != nil {
-			g.AddText(parent, Root+".error", "p", m.absence(), "class", "source-notice bad")
+			g.AddText(parent, Root+".error", "p", m.whyNoLine(), "class", "source-notice bad")
 		}
 		return
 	}
@@ -116,8 +116,8 @@ func (m *Model) drawRoutineInterventions(g *vdom.Group, parent string) {
 	}
 }
 
-// absence says why no line is shown.
-func (m *Model) absence() say.Text {
+// whyNoLine says why no line is shown.
+func (m *Model) whyNoLine() say.Text {
 	switch {
 	case m.browsing:
 		return "Choose a question, a rule or a file, or search the library. Then choose any line to get a run that reaches it."
@@ -139,7 +139,7 @@ func (m *Model) absence() say.Text {
 
 // announcement returns the current line for a screen reader.
 func (m *Model) announcement() string {
-	if !m.announced || m.at.site == nil {
+	if !m.shouldAnnounce || m.at.site == nil {
 		return ""
 	}
 	site := m.at.site

@@ -28,10 +28,10 @@ func (m *Model) drawFile(g *vdom.Group, parent string, rows []listedRow) vdom.Sc
 		m.drawFileHeader(g, column)
 	}
 	listing := g.Add(column, Root+".listing", "div", "class", "scroll source-listing", "role", "group", "aria-label", "Lines of the library", "tabindex", "0",
-		"data-testid", "source-listing", "data-source-home", "true", "data-focus", when(m.listing.focuses > 0, strconv.Itoa(m.listing.focuses)),
-		"data-reveal", when(m.listing.reveals > 0, strconv.Itoa(m.listing.reveals)))
+		"data-testid", "source-listing", "data-source-home", "true", "data-focus", when(m.listing.focusRequests > 0, strconv.Itoa(m.listing.focusRequests)),
+		"data-reveal", when(m.listing.revealRequests > 0, strconv.Itoa(m.listing.revealRequests)))
 	if m.at.file == nil {
-		g.AddText(listing, Root+".absence", "p", m.absence(), "class", "source-absence", "data-testid", "source-absence")
+		g.AddText(listing, Root+".absence", "p", m.whyNoLine(), "class", "source-absence", "data-testid", "source-absence")
 	} else {
 		// Another function is shown from its top, and then only scrolled as far as the current line needs.
 		top := m.at.file.Name
@@ -87,7 +87,7 @@ func (m *Model) drawRows(rows []listedRow) vdom.Scene {
 			r.plain = drawPlainRow(prefix+strconv.Itoa(r.first), r.row)
 		}
 		switch {
-		case r.first <= m.at.row && m.at.row <= r.last:
+		case r.first <= m.at.lineNumber && m.at.lineNumber <= r.last:
 			current := []vdom.Attr{{Name: "aria-current", Value: "step"}, {Name: "data-in-view", Value: strconv.Itoa(m.moves)}}
 			scene = append(scene, r.plain.WithAnimated(current))
 		case r.site == nil:
@@ -142,8 +142,8 @@ func drawPlainRow(key string, r *row) *vdom.Group {
 }
 
 // markRow returns a row of a line that can be clicked. Unless it carries values, it shares the plain row's elements.
-func (m *Model) markRow(r listedRow, of run) *vdom.Group {
-	class, command := "ran", when(of.line != nil, commandLine)
+func (m *Model) markRow(r listedRow, run lineRun) *vdom.Group {
+	class, command := "ran", when(run.line != nil, commandLine)
 	switch {
 	case m.browsing:
 		class, command = m.browseMark(r.site), commandSite
@@ -171,13 +171,13 @@ func (m *Model) markRow(r listedRow, of run) *vdom.Group {
 	}
 	g := &vdom.Group{Elements: slices.Clip(r.plain.Elements), Animated: marks}
 	if r.last == lastLine(r.site) {
-		m.drawValues(g, r.site, of)
+		m.drawValues(g, r.site, run)
 	}
 	return g
 }
 
 // drawValues adds what came of a line to its row. The current line has its conditions and its rules in the card.
-func (m *Model) drawValues(g *vdom.Group, site *probe.Site, of run) {
+func (m *Model) drawValues(g *vdom.Group, site *probe.Site, run lineRun) {
 	key, count := g.Key()+"v", 0
 	add := func(tag, class string, text say.Text) {
 		count++
@@ -186,7 +186,7 @@ func (m *Model) drawValues(g *vdom.Group, site *probe.Site, of run) {
 		}
 		g.AddText(key, key+strconv.Itoa(count), tag, text, "class", class)
 	}
-	c, line := m.at.call, of.line
+	c, line := m.at.call, run.line
 	values := c.Arguments
 	if line != nil {
 		values = line.Values
@@ -205,9 +205,9 @@ func (m *Model) drawValues(g *vdom.Group, site *probe.Site, of run) {
 	if endsCall && site.Text() != "return "+results {
 		add("code", "", "→ "+results)
 	}
-	if of.count > 1 {
+	if run.count > 1 {
 		// Translators: A round of a loop in the code.
-		add("span", "", say.Fill("round {round} of {rounds}", of.round, of.count))
+		add("span", "", say.Fill("round {round} of {rounds}", run.number, run.count))
 	}
 	if site != m.at.site && len(guide.RulesAt(site)) > 0 {
 		add("span", "rule", "Figure 2")

@@ -10,7 +10,7 @@ import (
 
 // linkCommands are those with which other parts of the page lead into the panel.
 var linkCommands = commands{
-	mirror.CommandRule: local(func(m *Model, rule string) {
+	mirror.CommandRule: withoutRequest(func(m *Model, rule string) {
 		if site := guide.LineOf(rule); site != nil {
 			m.browsing = false
 			if !m.goToRunOfRule(rule) {
@@ -19,7 +19,7 @@ var linkCommands = commands{
 			m.listing.focus()
 		}
 	}),
-	mirror.CommandDecided: local(func(m *Model, rule string) {
+	mirror.CommandDecided: withoutRequest(func(m *Model, rule string) {
 		m.browsing = false
 		if line := m.runOf(guide.MajorityLine()); rule == mirror.MajorityIndex && line != nil {
 			m.goToLine(line)
@@ -28,12 +28,12 @@ var linkCommands = commands{
 		}
 		m.listing.focus()
 	}),
-	mirror.CommandQuestions: local(func(m *Model, _ string) {
+	mirror.CommandQuestions: withoutRequest(func(m *Model, _ string) {
 		m.browsing, m.browse = true, browseState{runs: m.browse.runs}
 		m.moveTo(position{})
 		m.listing.focus()
 	}),
-	mirror.CommandReady: local(func(m *Model, _ string) {
+	mirror.CommandReady: withoutRequest(func(m *Model, _ string) {
 		if m.browsing {
 			m.browsing = false
 			m.goToDecision()

@@ -17,17 +17,17 @@ const (
 
 // listingState is the state of the file beside the tree.
 type listingState struct {
-	whole    bool  // the whole file is shown, and not only the function
-	unfolded []int // the first lines of the folds that the user has opened in the current call
-	focuses  int   // when it changes, the listing gets the focus
-	reveals  int   // when it changes, the page scrolls to the listing, which is below the other column on a phone
-	texts    map[*probe.File]*fileText
+	whole          bool  // the whole file is shown, and not only the function
+	unfolded       []int // the first lines of the folds that the user has opened in the current call
+	focusRequests  int   // when it changes, the listing gets the focus
+	revealRequests int   // when it changes, the page scrolls to the listing, which is below the other column on a phone
+	texts          map[*probe.File]*fileText
 }
 
-func (l *listingState) reveal() { l.reveals++ }
+func (l *listingState) reveal() { l.revealRequests++ }
 
 func (l *listingState) focus() {
-	l.focuses++
+	l.focusRequests++
 	l.reveal()
 }
 
@@ -142,24 +142,24 @@ func (m *Model) isListed(site *probe.Site, listed []listedRow) bool {
 	return site.File == m.at.file && slices.ContainsFunc(listed, showsEnd)
 }
 
-// run is the run of a line that the listing shows.
-type run struct {
-	line         *calls.Line
-	round, count int // it is this one of so many runs in the call, counted from 1
+// lineRun is the run of a line that the listing shows.
+type lineRun struct {
+	line          *calls.Line
+	number, count int // it is this one of so many runs in the call, counted from 1
 }
 
 // nearestRuns returns a run of each line in the current call. In a loop, that is the latest one up to the current line, or else the
 // first one after it.
-func (m *Model) nearestRuns() map[*probe.Site]run {
+func (m *Model) nearestRuns() map[*probe.Site]lineRun {
 	if m.at.call == nil {
 		return nil
 	}
-	runs, isPast := map[*probe.Site]run{}, true
+	runs, isPast := map[*probe.Site]lineRun{}, true
 	for _, line := range m.at.call.Lines {
 		r := runs[line.Site]
 		r.count++
 		if isPast || r.line == nil {
-			r.line, r.round = line, r.count
+			r.line, r.number = line, r.count
 		}
 		runs[line.Site], isPast = r, isPast && line != m.at.line
 	}

@@ -21,17 +21,17 @@ import (
 type messageState struct {
 	follower follow.Follower
 
-	event *replay.Event // the event and the branch for which the rest was computed
-	end   core.Fingerprint
+	event             *replay.Event // the event and the branch for which the rest was computed
+	branchFingerprint core.Fingerprint
 
-	messages  []follow.Message
-	chosen    int // the index of the followed message; -1 if the event only ends its journey, as a crash does
-	followed  follow.Message
-	isPinned  bool            // the user follows that message, so it doesn't change with the current line
-	journey   *follow.Journey // nil if there is no message
-	limit     int             // how far the journey was searched for
-	explained int             // the index of the stop that the user has chosen, or -1
-	showsAll  bool
+	messages   []follow.Message
+	chosen     int // the index of the followed message; -1 if the event only ends its journey, as a crash does
+	followed   follow.Message
+	isPinned   bool            // the user follows that message, so it doesn't change with the current line
+	journey    *follow.Journey // nil if there is no message
+	limit      int             // how far the journey was searched for
+	chosenStop int             // the index of the stop that the user has chosen, or -1
+	showsAll   bool
 }
 
 // messagesShownMax is the number of messages that are offered before the user asks for all.
@@ -46,7 +46,7 @@ const (
 )
 
 var messageCommands = commands{
-	commandMessage: local(func(m *Model, index string) {
+	commandMessage: withoutRequest(func(m *Model, index string) {
 		s := m.currentMessages()
 		if i, err := strconv.Atoi(index); s != nil && err == nil && i >= 0 && i < len(s.messages) {
 			s.choose(i, follow.Near)
@@ -54,15 +54,15 @@ var messageCommands = commands{
 			m.goToMessage()
 		}
 	}),
-	commandAllMessages: local(func(m *Model, _ string) { m.message.showsAll = !m.message.showsAll }),
+	commandAllMessages: withoutRequest(func(m *Model, _ string) { m.message.showsAll = !m.message.showsAll }),
 	commandStop:        (*Model).goToStop,
-	commandFurther: local(func(m *Model, _ string) {
+	commandFurther: withoutRequest(func(m *Model, _ string) {
 		if s := m.currentMessages(); s != nil && s.chosen >= 0 {
 			s.choose(s.chosen, follow.Far)
 			s.isPinned = true
 		}
 	}),
-	commandPageEvent: local(func(m *Model, _ string) {
+	commandPageEvent: withoutRequest(func(m *Model, _ string) {
 		if m.event != nil {
 			m.Show(m.view)
 		}
@@ -87,7 +87,7 @@ func (m *Model) currentMessages() *messageState {
 		return nil
 	}
 	s := &m.message
-	if _, end := m.follower(); s.event != m.event || s.end != end {
+	if _, end := m.follower(); s.event != m.event || s.branchFingerprint != end {
 		s.enter(m.event, end)
 	}
 	if !s.isPinned && len(s.messages) > 0 {
@@ -100,8 +100,8 @@ func (m *Model) currentMessages() *messageState {
 
 // enter goes to another event or branch. A pinned message stays if the event is the same, or one of its stops.
 func (s *messageState) enter(e *replay.Event, end core.Fingerprint) {
-	isSameEvent, isSameBranch := s.event == e, s.end == end
-	s.event, s.end, s.messages, s.explained, s.showsAll = e, end, follow.Messages(e), -1, false
+	isSameEvent, isSameBranch := s.event == e, s.branchFingerprint == end
+	s.event, s.branchFingerprint, s.messages, s.chosenStop, s.showsAll = e, end, follow.Messages(e), -1, false
 	if s.isPinned && isSameBranch {
 		isHere := func(stop follow.Stop) bool { return stop.Event == e.ID && !stop.Copy }
 		if i := slices.IndexFunc(s.journey.Stops, isHere); i >= 0 {
@@ -117,7 +117,7 @@ func (s *messageState) enter(e *replay.Event, end core.Fingerprint) {
 }
 
 func (s *messageState) choose(index, limit int) {
-	s.chosen, s.followed, s.limit, s.explained = index, s.messages[index], limit, -1
+	s.chosen, s.followed, s.limit, s.chosenStop = index, s.messages[index], limit, -1
 	s.journey = s.follower.Journey(s.event, index, limit)
 }
 
@@ -152,7 +152,7 @@ func (m *Model) goToStop(index string) Request {
 	}
 	m.await(fingerprint, func() {
 		if s := m.currentMessages(); s.hasStop(i) && s.journey.Stops[i].Event == stop.Event {
-			s.explained = i
+			s.chosenStop = i
 		}
 		if line := stop.Line(m.event); line != nil {
 			m.goToLine(line)
@@ -171,7 +171,7 @@ func (m *Model) drawMessage(g *vdom.Group, parent string) {
 		return
 	}
 	bar := g.Add(parent, Root+".message", "section", "class", "source-message", "aria-label", "Follow a message", "data-testid", "source-message")
-	s.drawChoice(g, bar)
+	s.drawMessageButtons(g, bar)
 	m.drawStops(g, bar)
 	if m.event.ID != m.view.Event {
 		h := m.view.History
@@ -186,11 +186,11 @@ var roleNames = [...]say.Text{
 	follow.Received: "Received", follow.InNetwork: "In the network", follow.InReady: "In the Ready", follow.Response: "Responses", follow.Created: "Outgoing",
 }
 
-// drawChoice draws a button for each message of the event.
-func (s *messageState) drawChoice(g *vdom.Group, bar string) {
+// drawMessageButtons draws a button for each message of the event.
+func (s *messageState) drawMessageButtons(g *vdom.Group, bar string) {
 	row := g.Add(bar, bar+".choice", "div", "class", "source-choice")
 	if s.chosen < 0 {
-		s.drawOffer(g, row, -1, s.followed)
+		s.drawMessageButton(g, row, -1, s.followed)
 	}
 	hidden, named := 0, [len(roleNames)]bool{}
 	for i, message := range s.messages {
@@ -203,7 +203,7 @@ func (s *messageState) drawChoice(g *vdom.Group, bar string) {
 			named[message.Role] = true
 			g.AddText(row, fmt.Sprint(row, ".role.", message.Role), "b", roleNames[message.Role])
 		}
-		s.drawOffer(g, row, i, message)
+		s.drawMessageButton(g, row, i, message)
 	}
 	if hidden > 0 || s.showsAll {
 		// Translators: A button that shows further messages.
@@ -211,7 +211,7 @@ func (s *messageState) drawChoice(g *vdom.Group, bar string) {
 	}
 }
 
-func (s *messageState) drawOffer(g *vdom.Group, row string, index int, message follow.Message) {
+func (s *messageState) drawMessageButton(g *vdom.Group, row string, index int, message follow.Message) {
 	key := g.Add(row, fmt.Sprint(row, ".", index), "button", "type", "button", "class", "source-offer", "data-source", commandMessage,
 		"data-arg", strconv.Itoa(index), "aria-pressed", strconv.FormatBool(index == s.chosen), "data-testid", "source-offer")
 	drawPill(g, key, key+".pill", message.Raft)

@@ -18,10 +18,10 @@ func (m *Model) drawStops(g *vdom.Group, bar string) {
 	explanation := ""
 	for i, stop := range s.journey.Stops {
 		title, about := describeStop(s.journey, stop)
-		isOpen := stop.Event == history.Start
-		class := when(stop.Event == m.event.ID, "here") + when(isOpen, "open") + when(isLoss(stop.Kind), " bad")
+		hasNoEvent := stop.Event == history.Start
+		class := when(stop.Event == m.event.ID, "here") + when(hasNoEvent, "open") + when(isLoss(stop.Kind), " bad")
 		item := g.Add(list, fmt.Sprint(list, ".", i), "li", "class", class)
-		if isOpen {
+		if hasNoEvent {
 			box := g.Add(item, item+".open", "div", "class", "source-stop", "title", about)
 			g.AddText(box, box+".title", "span", title)
 			isUnknown := stop.Kind == follow.UnknownEarlier || stop.Kind == follow.UnknownLater
@@ -36,14 +36,14 @@ func (m *Model) drawStops(g *vdom.Group, bar string) {
 		event := m.view.History.Depth(stop.Event)
 		about = say.Fill("Event {event}: {sentence}", event, about)
 		button := g.Add(item, item+".go", "button", "type", "button", "class", "source-stop", "data-source", commandStop, "data-arg", strconv.Itoa(i),
-			"title", about, "aria-current", when(i == s.explained, "step"), "data-testid", "source-stop")
+			"title", about, "aria-current", when(i == s.chosenStop, "step"), "data-testid", "source-stop")
 		g.AddText(button, button+".title", "span", title)
 		if stop.Site != nil {
 			g.AddText(button, button+".place", "u", stop.Site.Place(), "translate", "no")
 		} else {
 			g.AddText(button, button+".event", "u", say.Fill("event {event}", event))
 		}
-		if i == s.explained {
+		if i == s.chosenStop {
 			explanation = about
 		}
 	}

@@ -7,12 +7,12 @@ import (
 
 // position is the place in the library that the panel shows. Its zero value is nowhere.
 type position struct {
-	file *probe.File
-	site *probe.Site // a line or a function; nil at the top of a file, and at a row
-	call *calls.Call // nil if no call of the event is shown
-	line *calls.Line // the run of site in call; nil if there is no call, or it has no lines
-	left *calls.Call // the call of line that the user has stepped out of, if any
-	row  int         // without a site, the number of a comment's or a declaration's line; 0 at the top of a file
+	file         *probe.File
+	site         *probe.Site // a line or a function; nil at the top of a file, and at a row
+	call         *calls.Call // nil if no call of the event is shown
+	line         *calls.Line // the run of site in call; nil if there is no call, or it has no lines
+	steppedOutOf *calls.Call // the call of line that the user has stepped out of, if any
+	lineNumber   int         // without a site, the number of a comment's or a declaration's line; 0 at the top of a file
 }
 
 // goToLine goes to a line that ran in the event, and stops browsing.
@@ -90,7 +90,7 @@ func (m *Model) moveTo(p position) {
 	if p.call != m.at.call {
 		m.listing.unfolded = nil
 	}
-	m.at, m.announced = p, true
+	m.at, m.shouldAnnounce = p, true
 	m.moves++
 	m.tree.reveal(p.call)
 }

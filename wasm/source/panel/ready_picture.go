@@ -23,14 +23,14 @@ const (
 	readyMessagesMax = 4
 )
 
-// picture draws the parts of a Ready.
-type picture struct {
+// readyPicture draws the parts of a Ready.
+type readyPicture struct {
 	*vdom.Group
 	ready follow.Ready
 	node  *core.Node // after the event
 }
 
-func (p picture) draw(section string) {
+func (p readyPicture) draw(section string) {
 	r := p.ready
 	isVoteRequest := func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgVote }
 	if r.Async && slices.ContainsFunc(r.Raft.Messages, isVoteRequest) {
@@ -52,7 +52,7 @@ func (p picture) draw(section string) {
 	}
 }
 
-var progressLooks = [...]struct {
+var progressStyles = [...]struct {
 	class string
 	word  say.Text
 }{
@@ -62,23 +62,23 @@ var progressLooks = [...]struct {
 }
 
 // addPart adds the box of a part. request is the message that asks a thread for it, or nil.
-func (p picture) addPart(list, name string, title say.Text, progress follow.Progress, request *raftpb.Message) string {
-	look := progressLooks[progress]
-	part := p.Add(list, list+"."+name, "li", "class", "source-part "+look.class, "data-testid", "source-ready-"+name)
+func (p readyPicture) addPart(list, name string, title say.Text, progress follow.Progress, request *raftpb.Message) string {
+	style := progressStyles[progress]
+	part := p.Add(list, list+"."+name, "li", "class", "source-part "+style.class, "data-testid", "source-ready-"+name)
 	head := p.Add(part, part+".head", "div", "class", "source-part-head")
 	p.AddText(head, head+".title", "b", title)
 	if request != nil {
 		p.AddText(head, head+".request", "code", request.GetType().String())
 	}
-	p.AddText(head, head+".progress", "span", look.word)
+	p.AddText(head, head+".progress", "span", style.word)
 	return part
 }
 
-func (p picture) addNote(part, name string, text say.Text) {
+func (p readyPicture) addNote(part, name string, text say.Text) {
 	p.AddText(part, part+"."+name, "p", text, "class", "note")
 }
 
-func (p picture) drawWrite(part string) {
+func (p readyPicture) drawWrite(part string) {
 	rd := p.ready.Raft
 	if p.ready.Write == follow.Empty {
 		p.addNote(part, "nothing", "nothing")
@@ -89,7 +89,7 @@ func (p picture) drawWrite(part string) {
 	if hasSnapshot {
 		p.AddText(part, part+".snapshot", "span", say.Fill("snapshot up to {index}", rd.Snapshot.GetMetadata().GetIndex()), "class", "source-pill snapshot")
 	}
-	p.drawEntries(part, rd.Entries, p.lookOfWritten)
+	p.drawEntries(part, rd.Entries, p.classOfWritten)
 	if hard := core.HardStateOf(rd.HardState); !raft.IsEmptyHardState(rd.HardState) {
 		text := say.Fill("term {term}, vote {node}, commit {commit}", hard.Vote.Term, hard.Vote.Node, hard.Commit)
 		if hard.Vote.Node == 0 {
@@ -122,13 +122,13 @@ func (p picture) drawWrite(part string) {
 }
 
 // lacksVoteOnDisk reports whether a deliberate bug has kept the vote from the disk. A script can turn the bug off during a run.
-func (p picture) lacksVoteOnDisk() bool {
+func (p readyPicture) lacksVoteOnDisk() bool {
 	return p.node.Saved().Vote.Node == 0 && p.node.Options().Breaks.Has(core.BreakVoteNotPersisted)
 }
 
-// lookOfWritten returns the class of an entry to write: as in the logs, it is dashed until it is on disk, and filled once it is
+// classOfWritten returns the class of an entry to write: as in the logs, it is dashed until it is on disk, and filled once it is
 // committed.
-func (p picture) lookOfWritten(e *raftpb.Entry) string {
+func (p readyPicture) classOfWritten(e *raftpb.Entry) string {
 	if p.ready.Write != follow.Done {
 		return "unsaved"
 	}
@@ -140,7 +140,7 @@ func (p picture) lookOfWritten(e *raftpb.Entry) string {
 	return "committed"
 }
 
-func (p picture) drawSend(part string) {
+func (p readyPicture) drawSend(part string) {
 	var messages []*raftpb.Message
 	for _, m := range p.ready.Raft.Messages {
 		if !raft.IsLocalMsgTarget(m.GetTo()) {
@@ -153,7 +153,7 @@ func (p picture) drawSend(part string) {
 	p.drawMessages(part, messages, "")
 }
 
-func (p picture) drawApply(part string) {
+func (p readyPicture) drawApply(part string) {
 	rd := p.ready.Raft
 	if p.ready.Apply == follow.Empty {
 		p.addNote(part, "nothing", "nothing")
@@ -176,7 +176,7 @@ func (p picture) drawApply(part string) {
 }
 
 // requestFor returns the Ready's message to a thread, or nil.
-func (p picture) requestFor(thread uint64) *raftpb.Message {
+func (p readyPicture) requestFor(thread uint64) *raftpb.Message {
 	for _, m := range p.ready.Raft.Messages {
 		if m.GetTo() == thread {
 			return m
@@ -185,13 +185,13 @@ func (p picture) requestFor(thread uint64) *raftpb.Message {
 	return nil
 }
 
-func (p picture) drawResponses(part string, request *raftpb.Message) {
+func (p readyPicture) drawResponses(part string, request *raftpb.Message) {
 	// Translators: In front of the responses that are sent after a write or an apply.
 	p.drawMessages(part, request.GetResponses(), "then")
 }
 
 // drawMessages draws a list of messages after a word, which may be "". Neighbours that look the same share a pill.
-func (p picture) drawMessages(part string, messages []*raftpb.Message, word say.Text) {
+func (p readyPicture) drawMessages(part string, messages []*raftpb.Message, label say.Text) {
 	if len(messages) == 0 {
 		return
 	}
@@ -206,8 +206,8 @@ func (p picture) drawMessages(part string, messages []*raftpb.Message, word say.
 			peers = append(peers, core.NodeID(messages[n].GetTo()).String())
 		}
 		item := p.Add(list, fmt.Sprint(list, ".", i), "p")
-		if i == 0 && word != "" {
-			p.AddText(item, item+".word", "span", word, "class", "note")
+		if i == 0 && label != "" {
+			p.AddText(item, item+".word", "span", label, "class", "note")
 		}
 		drawPill(p.Group, item, item+".pill", first)
 		to := destination(p.ready.Node, core.NodeID(first.GetTo()))
@@ -220,7 +220,7 @@ func (p picture) drawMessages(part string, messages []*raftpb.Message, word say.
 }
 
 // sharePill reports whether a message joins the receivers of first, of which previous is the last.
-func (p picture) sharePill(first, previous, m *raftpb.Message) bool {
+func (p readyPicture) sharePill(first, previous, m *raftpb.Message) bool {
 	self := uint64(p.ready.Node)
 	firstGoesToPeer := first.GetTo() != self && first.GetTo() != raft.None
 	goesToLaterPeer := m.GetTo() != self && m.GetTo() > previous.GetTo()
@@ -229,7 +229,7 @@ func (p picture) sharePill(first, previous, m *raftpb.Message) bool {
 }
 
 // drawEntries draws entries as the logs do. look returns the class of each.
-func (p picture) drawEntries(part string, entries []*raftpb.Entry, look func(*raftpb.Entry) string) {
+func (p readyPicture) drawEntries(part string, entries []*raftpb.Entry, classOf func(*raftpb.Entry) string) {
 	if len(entries) == 0 {
 		return
 	}
@@ -246,7 +246,7 @@ func (p picture) drawEntries(part string, entries []*raftpb.Entry, look func(*ra
 			content = clipWords(e.Text, aboutMax)
 		}
 		about := say.Fill("index {index}, term {term}: {content}", e.ID.Index, e.ID.Term, content)
-		class := "source-entry " + look(raw) + " " + termClass(raw.GetTerm())
+		class := "source-entry " + classOf(raw) + " " + termClass(raw.GetTerm())
 		box := p.Add(list, fmt.Sprint(list, ".", i), "span", "class", class, "role", "img", "aria-label", about, "title", about)
 		p.AddText(box, box+".term", "b", strconv.FormatUint(raw.GetTerm(), 10))
 		if words := e.Words(); e.Kind == view.KindConfiguration {

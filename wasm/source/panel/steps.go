@@ -95,7 +95,7 @@ func (m *Model) back() position {
 	}
 	if c.Caller != nil {
 		p := m.out()
-		p.left = nil
+		p.steppedOutOf = nil
 		return p
 	}
 	for _, row := range slices.Backward(m.tree.rows) {
@@ -112,7 +112,7 @@ func (m *Model) into() position {
 		return m.over()
 	}
 	made := m.at.line.Calls
-	rest := made[slices.Index(made, m.at.left)+1:]
+	rest := made[slices.Index(made, m.at.steppedOutOf)+1:]
 	if i := slices.IndexFunc(rest, m.tree.hasRow); i >= 0 {
 		return lineOf(rest[i], 0)
 	}
@@ -128,7 +128,7 @@ func (m *Model) out() position {
 	if line == nil {
 		return position{}
 	}
-	return position{file: line.Site.File, site: line.Site, call: line.In, line: line, left: m.at.call}
+	return position{file: line.Site.File, site: line.Site, call: line.In, line: line, steppedOutOf: m.at.call}
 }
 
 // lineOf returns the position of a call's line with this index, or that of the call itself if it has no lines.
@@ -142,7 +142,7 @@ func lineOf(c *calls.Call, i int) position {
 // neighbour returns the next statement of the file, or the previous one if direction is -1.
 func (m *Model) neighbour(direction int) position {
 	var best *probe.Site
-	from := m.at.row
+	from := m.at.lineNumber
 	if m.at.site != nil {
 		from = m.at.site.Line
 	}

@@ -19,8 +19,8 @@ const treeRowsMax = 120
 
 // treeState is the tree of an event's calls.
 type treeState struct {
-	small  bool // small calls have rows, too; this outlasts the event
-	events int  // counts the events that were shown
+	showSmall  bool // small calls have rows, too; this outlasts the event
+	generation int  // counts the events that were shown
 
 	calls []*calls.Call // in the order in which they began
 	order map[*calls.Call]int
@@ -32,13 +32,13 @@ type treeState struct {
 // treeItem is a row that is visible.
 type treeItem struct {
 	*guide.Row
-	parent             *treeItem
-	level, place, size int // counted from 1, as in ARIA; size is the number of rows with the same parent
-	hasChildren        bool
+	parent                   *treeItem
+	level, posInSet, setSize int // counted from 1, as in ARIA; size is the number of rows with the same parent
+	hasChildren              bool
 }
 
 func (t *treeState) reset(e *replay.Event) {
-	*t = treeState{small: t.small, events: t.events + 1, order: map[*calls.Call]int{}, open: map[*calls.Call]bool{}}
+	*t = treeState{showSmall: t.showSmall, generation: t.generation + 1, order: map[*calls.Call]int{}, open: map[*calls.Call]bool{}}
 	if e == nil {
 		return
 	}
@@ -49,7 +49,7 @@ func (t *treeState) reset(e *replay.Event) {
 }
 
 func (t *treeState) fold(e *replay.Event) {
-	t.rows, t.rowOf = guide.Tree(e, t.small), map[*calls.Call]*guide.Row{}
+	t.rows, t.rowOf = guide.Tree(e, t.showSmall), map[*calls.Call]*guide.Row{}
 	t.index(t.rows)
 }
 
@@ -70,12 +70,12 @@ func (t *treeState) reveal(c *calls.Call) {
 	}
 }
 
-// name returns a call as a command's argument. It includes the event, because a click may arrive after the next one.
-func (t *treeState) name(c *calls.Call) string { return fmt.Sprint(t.events, ".", t.order[c]) }
+// callID returns a call as a command's argument. It includes the event, because a click may arrive after the next one.
+func (t *treeState) callID(c *calls.Call) string { return fmt.Sprint(t.generation, ".", t.order[c]) }
 
 // call returns the call with this name, or nil if it is not in the event.
-func (t *treeState) call(name string) *calls.Call {
-	if index, isCurrent := strings.CutPrefix(name, fmt.Sprint(t.events, ".")); isCurrent {
+func (t *treeState) call(id string) *calls.Call {
+	if index, isCurrent := strings.CutPrefix(id, fmt.Sprint(t.generation, ".")); isCurrent {
 		return item(t.calls, index)
 	}
 	return nil
@@ -108,16 +108,16 @@ func (t *treeState) items(selected *calls.Call) (list []*treeItem, index int) {
 	return list, slices.IndexFunc(list, func(it *treeItem) bool { return it.Call == selected })
 }
 
-func (m *Model) selectCall(name string) {
-	if c := m.tree.call(name); c != nil {
+func (m *Model) selectCall(id string) {
+	if c := m.tree.call(id); c != nil {
 		m.goToCall(c)
 		m.tree.open[c] = true
 	}
 }
 
 // toggleCall opens or closes a call. If that would hide the selected call, it selects this one.
-func (m *Model) toggleCall(name string) {
-	c := m.tree.call(name)
+func (m *Model) toggleCall(id string) {
+	c := m.tree.call(id)
 	if c == nil {
 		return
 	}
@@ -130,7 +130,7 @@ func (m *Model) toggleCall(name string) {
 }
 
 func (m *Model) toggleSmall() {
-	m.tree.small = !m.tree.small
+	m.tree.showSmall = !m.tree.showSmall
 	if m.event != nil {
 		m.tree.fold(m.event)
 		m.moves++
@@ -139,8 +139,8 @@ func (m *Model) toggleSmall() {
 
 const treeKeys = "ArrowUp ArrowDown ArrowLeft ArrowRight Home End Enter"
 
-// pressInTree handles the keys of ARIA's tree. The selection follows the focus, and Enter moves the focus to the file.
-func (m *Model) pressInTree(key string) {
+// handleTreeKey handles the keys of ARIA's tree. The selection follows the focus, and Enter moves the focus to the file.
+func (m *Model) handleTreeKey(key string) {
 	items, i := m.tree.items(m.at.call)
 	if len(items) == 0 {
 		return
@@ -193,7 +193,7 @@ func (m *Model) drawTree(g *vdom.Group, parent string) {
 	title := say.Text(either(node == 0, "Calls", say.Fill("Calls on {node}", node)))
 	header := g.Add(parent, Root+".calls", "div", "class", "source-tree-header")
 	g.AddText(header, header+".title", "h3", title, "class", "source-title")
-	addButton(g, header, Root+".small", either(m.tree.small, "Hide the small calls", "Show the small calls too"), commandSmall, "", "class", "source-link", "data-testid", "source-small")
+	addButton(g, header, Root+".small", either(m.tree.showSmall, "Hide the small calls", "Show the small calls too"), commandSmall, "", "class", "source-link", "data-testid", "source-small")
 	items, selected := m.tree.items(m.at.call)
 	from := max(0, min(selected-treeRowsMax/2, len(items)-treeRowsMax))
 	to := min(len(items), from+treeRowsMax)
@@ -205,10 +205,10 @@ func (m *Model) drawTree(g *vdom.Group, parent string) {
 		}
 	}
 	if from > 0 {
-		addButton(g, parent, Root+".earlier", "Earlier calls", commandCall, m.tree.name(items[from-1].Call), "class", "source-link")
+		addButton(g, parent, Root+".earlier", "Earlier calls", commandCall, m.tree.callID(items[from-1].Call), "class", "source-link")
 	}
 	if to < len(items) {
-		addButton(g, parent, Root+".later", "Later calls", commandCall, m.tree.name(items[to].Call), "class", "source-link")
+		addButton(g, parent, Root+".later", "Later calls", commandCall, m.tree.callID(items[to].Call), "class", "source-link")
 	}
 }
 
@@ -218,11 +218,11 @@ func (m *Model) rowID(c *calls.Call) string { return Root + "-call-" + strconv.I
 const indentMax = 12
 
 func (m *Model) drawTreeItem(g *vdom.Group, tree string, it *treeItem, namesNode bool) {
-	name, isSelected := m.tree.name(it.Call), it.Call == m.at.call
+	name, isSelected := m.tree.callID(it.Call), it.Call == m.at.call
 	key := fmt.Sprint(Root, ".call.", m.tree.order[it.Call])
 	indent := fmt.Sprint("in", min(it.level-1, indentMax))
 	row := g.Add(tree, key, "div", "id", m.rowID(it.Call), "class", indent, "role", "treeitem",
-		"aria-level", strconv.Itoa(it.level), "aria-posinset", strconv.Itoa(it.place), "aria-setsize", strconv.Itoa(it.size),
+		"aria-level", strconv.Itoa(it.level), "aria-posinset", strconv.Itoa(it.posInSet), "aria-setsize", strconv.Itoa(it.setSize),
 		"aria-expanded", when(it.hasChildren, fmt.Sprint(m.tree.open[it.Call])), "aria-selected", fmt.Sprint(isSelected),
 		"data-source", commandCall, "data-arg", name, "data-in-view", when(isSelected, strconv.Itoa(m.moves)))
 	g.Add(row, row+".toggle", "span", "class", "toggle", "aria-hidden", "true", "data-source", when(it.hasChildren, commandToggle), "data-arg", name)

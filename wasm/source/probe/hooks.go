@@ -13,8 +13,8 @@ import (
 //
 //go:noinline
 func At(site int) bool {
-	if visit != nil {
-		visit(Step{Site: site})
+	if onStep != nil {
+		onStep(Step{Site: site})
 	}
 	return true
 }
@@ -35,18 +35,18 @@ func Values(site int, values ...any) {
 		if !Recording {
 			return
 		}
-		if truth != nil {
+		if onBool != nil {
 			if holds, is := v.(bool); is && site > 0 {
-				truth(site+i, holds)
+				onBool(site+i, holds)
 			}
 			continue
 		}
 		message, _ := v.(*raftpb.Message)
-		receiver := visit
-		Recording, visit = false, nil // A String method may call traced functions.
+		saved := onStep
+		Recording, onStep = false, nil // A String method may call traced functions.
 		text := format(v)
-		Recording, visit = true, receiver
-		visit(Step{Site: site + i, Value: text, Message: message})
+		Recording, onStep = true, saved
+		onStep(Step{Site: site + i, Value: text, Message: message})
 	}
 }
 

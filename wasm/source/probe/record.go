@@ -22,41 +22,41 @@ const (
 // Recording is true while the hooks need values. The traced copy tests it, so that a replay doesn't pay for them.
 var Recording bool
 
-// visit receives each step, unless it is nil.
-var visit func(Step)
+// onStep receives each step, unless it is nil.
+var onStep func(Step)
 
 // Record calls do, and returns the steps that the library took. If complete is false, it has kept only the first StepsMax.
 func Record(do func()) (steps []Step, complete bool) {
 	complete = true
-	Recording, visit = true, func(s Step) {
+	Recording, onStep = true, func(s Step) {
 		if len(steps) == StepsMax {
-			Recording, visit, complete = false, nil, false
+			Recording, onStep, complete = false, nil, false
 			return
 		}
 		steps = append(steps, s)
 	}
-	defer func() { Recording, visit = false, nil }()
+	defer func() { Recording, onStep = false, nil }()
 	do()
 	return steps, complete
 }
 
 // Watch calls do, and calls see with the ID of each function and line that runs. It is much quicker than Record, and has no limit.
-func Watch(do func(), see func(site int)) {
-	visit = func(s Step) { see(s.Site) }
-	defer func() { visit = nil }()
+func Watch(do func(), onSite func(site int)) {
+	onStep = func(s Step) { onSite(s.Site) }
+	defer func() { onStep = nil }()
 	do()
 }
 
-// truth receives each value that is true or false, unless it is nil. Then no other value is recorded.
-var truth func(site int, holds bool)
+// onBool receives each value that is true or false, unless it is nil. Then no other value is recorded.
+var onBool func(site int, holds bool)
 
 // WatchTruths is like Watch, and also calls decide with each value that is true or false, such as that of a condition. It is slower.
-func WatchTruths(do func(), see func(site int), decide func(site int, holds bool)) {
-	Recording, truth = true, decide
-	defer func() { Recording, truth = false, nil }()
+func WatchTruths(do func(), onSite func(site int), onResult func(site int, holds bool)) {
+	Recording, onBool = true, onResult
+	defer func() { Recording, onBool = false, nil }()
 	Watch(do, func(site int) {
 		if site > 0 {
-			see(site)
+			onSite(site)
 		}
 	})
 }

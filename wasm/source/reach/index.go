@@ -110,16 +110,16 @@ func (x *Index) watchBranch(run *Run, h *history.History, end history.EventID) {
 	for i, id := range branch {
 		hit, visits := Hit{Run: run, Event: id, Depth: i + 1, cost: base + i}, 0
 		do := func() { _, err = cluster.Do(h.Event(id)) }
-		decide := func(site int, holds bool) {
+		record := func(site int, holds bool) {
 			visits++
 			if best := x.slot(site, holds); visits <= visitsMax && (best.Run == nil || hit.cost < best.cost) {
 				*best = hit
 			}
 		}
-		if see := func(site int) { decide(site, true) }; h.Silent(id) {
-			probe.Watch(do, see) // Idle ticks are most of a run, and decide nothing.
+		if recordLine := func(site int) { record(site, true) }; h.Silent(id) {
+			probe.Watch(do, recordLine) // Idle ticks are most of a run, and decide nothing.
 		} else {
-			probe.WatchTruths(do, see, decide)
+			probe.WatchTruths(do, recordLine, record)
 		}
 		must(err)
 	}
