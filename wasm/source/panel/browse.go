@@ -9,12 +9,12 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// browseState is the state of the column that leads into the library. browse_entries.go fills its list, browse_search.go searches, and
-// browse_runs.go has the card that leads from a line to a run.
+// browseState is the state of the column that replaces the call tree while browsing. browse_entries.go builds its
+// lists, browse_search.go searches, and browse_runs.go finds a run that reaches the selected line.
 type browseState struct {
 	view    int     // the index in browseViews
 	query   string  // as it was typed
-	results []entry // of the search; nil while the query has no words
+	results []entry // the search results; nil while the query has no words
 	hidden  int     // the number of lines that match, but are not among the results
 	chosen  string  // the key of the entry that was chosen last
 
@@ -25,9 +25,9 @@ const (
 	commandBrowseView = "browse-view" // shows the list with this index
 	commandEntry      = "entry"       // goes to the entry with this key
 	commandEntryKey   = "entry-key"   // like commandKey, for a key in the list or the search field
-	commandAbove      = "above"       // like commandSite, for a button that goes away with the card, so that the focus must move
-	commandIndex      = "index"       // plays some more of the known runs
-	commandOpenRun    = "open-run"    // opens a run that reaches the site with this ID; for a condition, a space and its result follow
+	commandAbove      = "above"       // like commandSite, but moves the focus, because its button disappears
+	commandIndex      = "index"       // indexes the next batch of known runs
+	commandOpenRun    = "open-run"    // opens a run that reaches a site; takes "ID", or "ID result" for a condition
 )
 
 var browseCommands = commands{
@@ -78,7 +78,8 @@ func (m *Model) choose(e entry) {
 	m.moveTo(e.at)
 }
 
-// handleEntryKey moves in the list. The file follows at once, and Enter takes the focus there.
+// handleEntryKey moves the selection in the list. The listing shows the selected entry at once, and Enter moves the
+// focus to the listing.
 func (m *Model) handleEntryKey(key string) {
 	list := m.entries()
 	if len(list) == 0 {
@@ -154,7 +155,7 @@ func (m *Model) drawEntries(g *vdom.Group, parent string, list []entry) {
 	for i, e := range list {
 		if i == 0 || e.group != list[i-1].group {
 			group = g.Add(box, box+".group."+e.group, "div", "role", "group", "aria-label", e.group)
-			// Another list is shown from its top.
+			// When the list changes, scroll to its top.
 			g.AddText(group, group+".title", "p", e.group, "aria-hidden", "true", "data-in-view", when(i == 0 && chosen < 0, name+m.browse.query))
 		}
 		isChosen := i == chosen

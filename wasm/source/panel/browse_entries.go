@@ -13,15 +13,15 @@ import (
 	"glassraft/wasm/source/probe"
 )
 
-// entry is a way into the library.
+// entry is an item in a browsing list or in the search results. It links to a position in the library.
 type entry struct {
 	key      string   // unique in its list
 	group    say.Text // entries of the same group are next to each other
 	title    string
 	isCode   bool   // the title is a name or a line of the library
-	place    string // where it leads, or a number about that; may be ""
-	about    string // may be ""
-	keywords string // what else a search may find it by
+	place    string // shown beside the title, such as "raft.go:100" or "80% reached"; may be ""
+	about    string // a description below the title; may be ""
+	keywords string // additional text that a search matches
 	at       position
 }
 
@@ -133,7 +133,7 @@ var mainFiles = []struct {
 	{"Membership", "confchange/restore.go", "Taking the members from a snapshot"},
 }
 
-// indexOfMainFile returns the index of a file in mainFiles, or their number if it is not among them.
+// indexOfMainFile returns the index of a file in mainFiles, or len(mainFiles) if it is not there.
 func indexOfMainFile(file *probe.File) int {
 	for i, main := range mainFiles {
 		if main.name == file.Name {

@@ -15,7 +15,8 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// batchEvents is the number of events after which the work on the index gives way to the user. That takes a browser about 0.1 s.
+// batchEvents is the number of events after which indexing pauses to handle user input. A batch takes a browser about
+// 0.1 s.
 const batchEvents = 500
 
 // runsState holds the index of the known runs. It is made when it is first needed.
@@ -38,7 +39,7 @@ func (r *runsState) playBatch() {
 	}
 }
 
-// withIndexing makes a request ask for the next part of the index, if the panel shows something that needs it.
+// withIndexing adds a request for the next batch of indexing to r, if the panel shows something that needs the index.
 func (m *Model) withIndexing(r Request) Request {
 	showsLineWithoutCall := m.at.site != nil && m.at.call == nil
 	needsIndex := m.browsing || showsLineWithoutCall
@@ -48,7 +49,7 @@ func (m *Model) withIndexing(r Request) Request {
 	return r
 }
 
-// openRun asks the page to open a run, and then goes to the line in it.
+// openRun asks the page to open a known run that reaches a site, and goes to the site once that run is open.
 func (m *Model) openRun(argument string) Request {
 	id, result, _ := strings.Cut(argument, " ")
 	site, index, holds := siteByID(id), m.browse.runs.complete(), result != "false"
@@ -60,14 +61,17 @@ func (m *Model) openRun(argument string) Request {
 		return Request{}
 	}
 	h := hit.History()
-	m.awaited = awaited{h.Fingerprint(hit.Event), func() { // Even if that event is shown, the page will open the run anew.
+	// Don't use await, which may run the callback at once: the page opens the run anew even if this event is already
+	// shown.
+	m.awaited = awaited{h.Fingerprint(hit.Event), func() {
 		m.goToVisit(site, holds)
 		m.listing.focus()
 	}}
 	return Request{Open: script.Save(h)}
 }
 
-// goToVisit goes to where a function is called in the event, a line runs, or a part of a condition has this result.
+// goToVisit goes to where the event reaches a site: a call of a function, an execution of a line, or an evaluation of a
+// condition with the given result.
 func (m *Model) goToVisit(site *probe.Site, holds bool) {
 	hasResult := func(c calls.Condition) bool { return c.Site == site && c.Holds == holds }
 	for c := range calls.All(m.event.Calls...) {
@@ -85,7 +89,8 @@ func (m *Model) goToVisit(site *probe.Site, holds bool) {
 	m.goToRunOf(site)
 }
 
-// browseMark returns the class of a statement's rows while browsing. The class "ran" has the bar of a line that ran.
+// browseMark returns the CSS class of a statement's rows while browsing. A statement that a known run reaches is styled
+// like a line that ran.
 func (m *Model) browseMark(line *probe.Site) string {
 	index := m.browse.runs.complete()
 	if index == nil {
@@ -95,7 +100,7 @@ func (m *Model) browseMark(line *probe.Site) string {
 	return either(found, "ran", "unreached")
 }
 
-// drawBrowseLegend says what the marks mean, at the right of the file's name.
+// drawBrowseLegend draws the legend for browseMark's styles, to the right of the file's name.
 func (m *Model) drawBrowseLegend(g *vdom.Group, parent string) {
 	if m.browse.runs.complete() == nil {
 		m.drawIndexProgress(g, g.Add(parent, parent+".playing", "span", "class", "source-playing"), "Playing the known runs")
@@ -117,13 +122,13 @@ func (m *Model) drawIndexProgress(g *vdom.Group, parent string, text say.Text) {
 	g.Add(parent, parent+".bar", "progress", "max", strconv.Itoa(all), "value", strconv.Itoa(played), "aria-label", "Known runs that have been played")
 }
 
-// drawBrowseCard fills the card below the current line or function, whenever no call is shown: while browsing, and at a line that
-// didn't run in the event. The line's rules follow it.
+// drawBrowseCard fills the card with an offer to open a run that reaches the site. It is used whenever no call is
+// selected: while browsing, and at a line that didn't run in the event.
 func (m *Model) drawBrowseCard(g *vdom.Group, card string, site *probe.Site) {
 	index := m.browse.runs.complete()
 	if index == nil {
 		m.drawIndexProgress(g, g.Add(card, card+".playing", "p", "class", "source-playing"), "Looking for a run that gets here")
-		drawResults(g, card, nil, site) // The card then hardly grows, so it stays in view.
+		drawResults(g, card, nil, site) // Reserve the space now, so that the finished card stays in view.
 		return
 	}
 	hit, found := index.Find(site)
@@ -151,11 +156,12 @@ func (m *Model) drawBrowseCard(g *vdom.Group, card string, site *probe.Site) {
 	drawResults(g, card, index, site)
 }
 
-// illustrativeWhenFalse lists the functions whose rule of Figure 2 shows when its condition doesn't hold.
+// illustrativeWhenFalse lists the functions whose rule is best illustrated by a run in which the condition is false.
 var illustrativeWhenFalse = []string{"raftLog.isUpToDate", "raftLog.maybeCommit", "readOnly.maybeAdvance"}
 
-// illustrativeResult returns the part of a line's condition, and its result, that show what the line is there for. Usually the whole condition
-// holds then. The part is nil if there is no single way for that.
+// illustrativeResult returns the part of a line's condition, and the result, that best illustrate the line's purpose.
+// Usually that is the last part being true, so that the whole condition holds. part is nil if the line has no
+// condition, or if || allows several ways for it to hold.
 func illustrativeResult(line *probe.Site) (part *probe.Site, holds bool) {
 	parts := conditionsOf(line)
 	switch {
@@ -176,7 +182,8 @@ func describeHit(hit reach.Hit) string {
 	return say.Fill("The script “{title}” gets here in event {event}.", hit.Run.Title, hit.Depth)
 }
 
-// drawResults offers a run for each result of each part of the line's conditions. The index is nil until it is complete.
+// drawResults draws a true and a false button for each part of the line's conditions. Each opens a run with that
+// result. index is nil while indexing is in progress.
 func drawResults(g *vdom.Group, card string, index *reach.Index, line *probe.Site) {
 	list := card + ".results"
 	for i, part := range conditionsOf(line) {

@@ -15,12 +15,12 @@ import (
 
 const (
 	queryLengthMax   = 100 // in characters; the longest question fits
-	answersMax       = 5   // of the questions, and of the rules; those after them match poorly
+	answersMax       = 5   // the most questions, and the most rules, to list; later ones match poorly
 	matchingLinesMax = 100 // nobody reads more, and the list is drawn again after each key
 )
 
-// search returns the questions, rules, functions and lines that match a query, and the number of further lines. The list is nil if the query
-// has no words. A file and a line number, as in "raft.go:100", lead to that line.
+// search returns the questions, rules, functions and lines that match a query, and the number of matching lines that
+// were left out. The list is nil if the query has no words. A query such as "raft.go:100" finds that line.
 func search(query string) (list []entry, hidden int) {
 	words := strings.Fields(strings.ToLower(query))
 	if len(words) == 0 {
@@ -42,7 +42,7 @@ func containsAll(text string, words []string) bool {
 	return !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
 }
 
-// matchingFiles returns the files that a single word names.
+// matchingFiles returns the matching files if the query is a single file name, with an optional line number.
 func matchingFiles(words []string) (list []entry) {
 	name, number, _ := strings.Cut(words[0], ":")
 	if len(words) > 1 || !strings.HasSuffix(name, ".go") {
@@ -61,14 +61,15 @@ func matchingFiles(words []string) (list []entry) {
 	return list
 }
 
-// bestAnswers returns the entries that have most of a query's words, in any form. A reader who doesn't know the library asks in a sentence.
+// bestAnswers returns the entries that best match the stems of a query's words. Not all words have to match, because a
+// user who doesn't know the library tends to type a whole question.
 func bestAnswers(group say.Text, list []entry, query string) (best []entry) {
 	asked, scores := stems(query), map[string]int{}
 	for _, e := range list {
 		title, keywords, found := stems(withTranslation(e.title)), stems(e.keywords), 0
 		for _, word := range asked {
 			first, size := utf8.DecodeRuneInString(word)
-			isSingle := isUnspaced(first) && size == len(word) // It may be either half of a pair.
+			isSingle := isUnspaced(first) && size == len(word) // A lone character may match either half of a bigram.
 			matches := func(stem string) bool {
 				return strings.HasPrefix(stem, word) || isSingle && strings.HasSuffix(stem, word)
 			}
@@ -101,7 +102,8 @@ func withTranslation(text string) string {
 // isUnspaced reports whether a character is Chinese or Japanese. Those languages have no spaces between their words.
 func isUnspaced(r rune) bool { return r >= 0x3040 && r <= 0x9fff && unicode.IsLetter(r) }
 
-// toBigrams replaces each stretch of unspaced characters with its overlapping pairs, which stand in for its words. A single one stays.
+// toBigrams replaces each sequence of Chinese or Japanese characters with its overlapping pairs, which serve as words.
+// A lone character is kept.
 func toBigrams(text string) string {
 	var out []rune
 	runes := []rune(" " + text + " ")
@@ -122,7 +124,7 @@ func toBigrams(text string) string {
 var fillers = strings.Fields("a an and are at be because by can do does doesn for from how i if in is isn it its make makes not of on only or s t that the this to " +
 	"what when where which who why with")
 
-// synonyms maps stems to those that the questions and the rules also use.
+// synonyms maps a stem to the equivalent stem that the questions and rules use.
 var synonyms = map[string]string{"reject": "refus", "rejection": "refus", "refusal": "refus", "deny": "refus", "deni": "refus", "reply": "respons", "answer": "respons",
 	"respond": "respons", "sent": "send", "written": "writ", "committ": "commit", "old": "earlier", "older": "earlier", "previou": "earlier"}
 
@@ -193,7 +195,8 @@ func lineEntries(lines []matchingLine) (list []entry) {
 	return list
 }
 
-// positionOfLine returns the position of the function or the statement that a line belongs to. For a comment or a declaration, it has no site.
+// positionOfLine returns the position of the function or statement at a line number. If there is none, as in a comment
+// or a type declaration, the position has no site.
 func positionOfLine(file *probe.File, number int) position {
 	for _, site := range file.Sites {
 		if (site.Parent == nil || site.Kind.IsLine()) && site.Line <= number && number <= lastLine(site) {

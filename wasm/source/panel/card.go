@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	referenceTab = "figure-2" // the page's name for the tab Figure 2
-	cardCallsMax = 8          // a line that makes more calls has them in the tree
+	referenceTab = "figure-2" // the page's ID for the Figure 2 tab
+	cardCallsMax = 8          // the most calls that a card links to; the tree has the others
 )
 
 // drawCard draws the card below the current line. It returns nil if there is nothing to say.
@@ -43,7 +43,7 @@ func (m *Model) drawCard(parent, key string) *vdom.Group {
 	return g
 }
 
-// isCutOff reports whether a panic or the recorder's limit came during a line.
+// isCutOff reports whether a panic or the recorder's step limit interrupted a line.
 func isCutOff(line *calls.Line) bool {
 	c := line.In
 	return line == c.Lines[len(c.Lines)-1] && (c.Panic != "" || !c.Returned)
@@ -59,7 +59,7 @@ func conditionsOf(line *probe.Site) (parts []*probe.Site) {
 	return parts
 }
 
-// drawConditions draws each part of the line's conditions, also those that Go skipped.
+// drawConditions draws each part of the line's conditions, including those that short-circuiting skipped.
 func drawConditions(g *vdom.Group, card string, line *calls.Line, cutOff bool) {
 	parts := conditionsOf(line.Site)
 	if len(parts) == 0 {
@@ -135,7 +135,7 @@ func (m *Model) drawWhetherItRan(g *vdom.Group, card string, site *probe.Site) {
 	}
 }
 
-// drawAnswer draws the answer to the question that leads to a line, if there is one.
+// drawAnswer draws the question and answer from guide.Landmarks that belong to a line, if there are any.
 func drawAnswer(g *vdom.Group, card string, site *probe.Site) {
 	for _, l := range guide.Landmarks() {
 		if l.Line == site {

@@ -8,26 +8,26 @@ import (
 
 // The page sends these commands for keys and for typing.
 const (
-	commandKey   = "key"   // the argument is KeyboardEvent.key, of a key in an element whose data-source-keys lists it, or of a step's button
+	commandKey   = "key"   // the argument is a KeyboardEvent.key; the stepping buttons also send this
 	commandInput = "input" // the argument is the text of the field with data-source-input
 )
 
 const (
-	commandSite    = "site"     // goes to the site with this ID, without a call
-	commandRunOf   = "run-of"   // goes to a run of the line with this ID, if there is one
-	commandLine    = "line"     // goes to the nearest run, in the current call, of the line with this ID
-	commandEnter   = "enter"    // goes to the start of the call with this name; see treeState.name
-	commandCall    = "call"     // selects the call with this name
-	commandToggle  = "toggle"   // opens or closes the call with this name
+	commandSite    = "site"     // goes to the site with this ID, without selecting a call
+	commandRunOf   = "run-of"   // goes to the line with this ID, as goToRunOf does
+	commandLine    = "line"     // goes to the nearest execution, in the current call, of the line with this ID
+	commandEnter   = "enter"    // goes to the start of the call with this ID; see treeState.callID
+	commandCall    = "call"     // selects the call with this ID
+	commandToggle  = "toggle"   // expands or collapses the call with this ID
 	commandTreeKey = "tree-key" // like commandKey, for a key in the tree
 	commandSmall   = "small"    // shows or hides the small calls
 	commandWhole   = "whole"    // shows the whole file, or only the function
-	commandUnfold  = "unfold"   // shows the folded lines from this one on
+	commandUnfold  = "unfold"   // expands the fold that starts at this line number
 	commandBrowse  = "browse"   // starts or stops browsing
 	commandLicence = "licence"  // opens or closes the licence
 )
 
-// commands is a part's table of commands, by name. A command gets the argument, and must ignore one that is invalid or outdated.
+// commands maps command names to handlers. A handler must ignore an argument that is invalid or outdated.
 type commands map[string]func(m *Model, argument string) Request
 
 var ownCommands = commands{
@@ -89,7 +89,7 @@ func (m *Model) Do(command, argument string) Request {
 	return Request{}
 }
 
-// withoutRequest makes a command of a function that asks nothing of the page.
+// withoutRequest adapts a handler that asks nothing of the page.
 func withoutRequest(do func(m *Model, argument string)) func(*Model, string) Request {
 	return func(m *Model, argument string) Request {
 		do(m, argument)

@@ -1,19 +1,37 @@
-// Package panel keeps the state of the tab Source, and draws it.
+// Package panel holds the state of the Source tab, and draws it.
 //
-// It doesn't know the browser. The page tells it which event to [Model.Show], the user's clicks and keys arrive in [Model.Do], and
-// [Model.Draw] returns the elements. An element with data-source="COMMAND" and data-arg is a button for Do; one with data-act is a
-// button of the page, as in wasm/scene. The keys that an element lists in data-source-keys arrive as the command "key", or as its
-// data-source-key-command. If the focused element goes away, the one with data-source-home gets the focus.
+// The tab works like a debugger for one recorded event. It shows the event's call tree in etcd/raft (the library) next
+// to a listing of the source. A bar above them follows one message, and a picture below them shows the Ready. While the
+// user is browsing, lists of questions, rules, files and functions replace the tree, and any statement can be selected.
 //
-// Read model.go first, then position.go (the line that is shown), commands.go and draw.go (the parts, from top to bottom). steps.go
-// moves through the event, and tree.go is the column of calls. The file beside it takes four steps: text.go colours it, listing.go
-// chooses and marks its rows, file.go draws them, and card.go explains the current one.
+// The package doesn't depend on the browser. The page passes its current event to [Model.Show], clicks and keys arrive
+// in [Model.Do], and [Model.Draw] returns the elements. web/src/source-client.js interprets these attributes:
 //
-// A part, such as message.go, ready.go or browse.go, has three things in its own file: a field of the Model for its state, a table of
-// its commands, and functions that draw.go calls. It finds the recorded event in Model.event, and the current line in Model.at. It
-// moves the panel with goToLine or goToSite. To reach a line of another event, it calls await and returns a [Request].
-// A part that keeps something about an event also keeps the pointer Model.event, which changes with the event.
+//	data-source, data-arg    the command and the argument that a click sends to Do
+//	data-act                 an action that a click sends to the page instead, as in wasm/scene
+//	data-source-keys         the keys that are sent to Do, as the argument of the "key" command
+//	data-source-key-command  a command to send for those keys instead of "key"
+//	data-source-home         the element that gets the focus if the focused element is removed
 //
-// Both modes share the listing of the file. While browsing, a click on any statement or the arrow keys make it the position;
-// browseMark says how each statement is marked, and drawBrowseCard fills the card below the current one.
+// Read model.go first, then position.go, commands.go and draw.go. steps.go has the stepping commands, and tree.go has
+// the call tree. The listing is built in four stages: text.go colours a file, listing.go selects its rows, file.go
+// draws them, and card.go explains the current line.
+//
+// The message bar (message.go), the Ready (ready.go) and browsing (browse.go) each have a field in Model, a table of
+// commands, and functions that draw.go calls. They change the position with goToLine or goToSite. To go to a line in
+// another event, they call await and return a [Request]. They detect a new event by comparing the pointer Model.event.
+//
+// # Terms
+//
+//	site           an instrumented piece of the library, such as a function, a statement or a condition (probe.Site)
+//	line           a statement or a case clause (a site), or one execution of it (calls.Line)
+//	part           of a condition: an operand of && or ||; of a Ready: write, send, apply or advance
+//	deciding line  the line that best explains the event's outcome (see guide.Decision)
+//	small call     a call to a minor helper, which the tree hides by default (see guide.Tree)
+//	intervention   a note about something Glassraft does that the source doesn't explain (see guide.Intervention)
+//	known runs     the lessons and scripts that package reach indexes, to find a run that reaches a line
+//	card           the box below the current line, with its conditions, calls and rules
+//	rule           a rule in Figure 2 of the Raft paper (see wasm/app/reference)
+//	journey, stop  everything that happens to a message, and one stage of that (see package follow)
+//	command        a request to Do; not a line of a script
 package panel

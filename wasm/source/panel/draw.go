@@ -13,7 +13,8 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// Draw draws the panel. The first group is everything but the lines of the file, each of which is a group of its own.
+// Draw draws the panel. The first group holds everything except the listing's contents, in which each row has its own
+// group.
 func (m *Model) Draw() vdom.Scene {
 	g := &vdom.Group{}
 	all := g.Add(Root, Root+".all", "div", "class", "source-panel", "data-testid", "source", "data-source-keys", m.stepKeys())
@@ -63,7 +64,7 @@ func (m *Model) drawHeader(g *vdom.Group, parent string) {
 	}
 }
 
-// drawNotices says what the lines don't: that they are incomplete, that a node panicked, and where Glassraft intervenes.
+// drawNotices draws the warnings above the columns: a failed or incomplete recording, a panic, and interventions.
 func (m *Model) drawNotices(g *vdom.Group, parent string, listed []listedRow) {
 	if m.event == nil {
 		if m.err != nil && m.at.file != nil {
@@ -84,7 +85,7 @@ func (m *Model) drawNotices(g *vdom.Group, parent string, listed []listedRow) {
 		}
 	}
 	for i, in := range m.interventions {
-		// Only at the deciding line is the reader sure to see a note.
+		// Skip a note that the listing shows at the deciding line, where the user is sure to see it.
 		if in.IsRoutine || m.decision != nil && in.Line == m.decision.Site && m.isListed(in.Line, listed) {
 			continue
 		}
@@ -96,7 +97,8 @@ func (m *Model) drawNotices(g *vdom.Group, parent string, listed []listedRow) {
 	}
 }
 
-// drawRoutineInterventions lists the lines at which Glassraft always intervenes. Many events have one, so its text is only at the line.
+// drawRoutineInterventions draws links to the lines at which Glassraft intervenes in every run. Many events have such a
+// line, so the note itself appears only in the listing.
 func (m *Model) drawRoutineInterventions(g *vdom.Group, parent string) {
 	var lines []*probe.Site
 	for _, in := range m.interventions {
@@ -116,7 +118,7 @@ func (m *Model) drawRoutineInterventions(g *vdom.Group, parent string) {
 	}
 }
 
-// whyNoLine says why no line is shown.
+// whyNoLine returns the explanation that is displayed in place of an empty listing.
 func (m *Model) whyNoLine() say.Text {
 	switch {
 	case m.browsing:

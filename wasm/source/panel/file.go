@@ -13,15 +13,15 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// blockLines is the number of lines whose rows share a parent. When the card moves, the browser styles all its siblings again, which
-// takes 150 ms for the rows of raft.go.
+// blockLines is the number of source lines whose rows share a parent element. When the card moves, the browser restyles
+// all its siblings, which would take 150 ms if they were all the rows of raft.go.
 const blockLines = 64
 
 // block returns the key of a row's parent.
 func (r *row) block() string { return Root + ".lines." + strconv.Itoa(r.first/blockLines) }
 
-// drawFile draws the column with the file, and returns the groups of its rows. The listing exists even without a file, so that it
-// keeps the focus while the user walks through events.
+// drawFile draws the column with the listing, and returns the groups of its rows. The listing's element exists even
+// without a file, so that it keeps the focus while the user moves between events.
 func (m *Model) drawFile(g *vdom.Group, parent string, rows []listedRow) vdom.Scene {
 	column := g.Add(parent, Root+".file", "div", "class", "source-file")
 	if m.at.file != nil {
@@ -33,7 +33,8 @@ func (m *Model) drawFile(g *vdom.Group, parent string, rows []listedRow) vdom.Sc
 	if m.at.file == nil {
 		g.AddText(listing, Root+".absence", "p", m.whyNoLine(), "class", "source-absence", "data-testid", "source-absence")
 	} else {
-		// Another function is shown from its top, and then only scrolled as far as the current line needs.
+		// When the function or the file changes, scroll to its top first, and then only as far as the current line
+		// needs.
 		top := m.at.file.Name
 		if !m.showsWholeFile() {
 			top = m.at.site.Declaration().Place()
@@ -48,7 +49,7 @@ func (m *Model) drawFile(g *vdom.Group, parent string, rows []listedRow) vdom.Sc
 	if m.at.file == nil {
 		return nil
 	}
-	if m.at.call == nil { // Otherwise they are below the tree, which has more room to spare.
+	if m.at.call == nil { // With a call, the buttons are drawn below the tree, where there is more room.
 		m.drawSteps(g, column)
 	}
 	return m.drawRows(rows)
@@ -95,7 +96,8 @@ func (m *Model) drawRows(rows []listedRow) vdom.Scene {
 		default:
 			scene = append(scene, m.markRow(r, runs[r.site]))
 		}
-		scene = append(scene, m.drawInterventionsAt(r.row, false)...) // The card could push them out of sight.
+		// Draw warnings before the card, which could otherwise push them out of view.
+		scene = append(scene, m.drawInterventionsAt(r.row, false)...)
 		if m.at.site != nil && r.last == lastLine(m.at.site) {
 			if card := m.drawCard(r.block(), r.plain.Key()+".card"); card != nil {
 				scene = append(scene, card)
@@ -106,7 +108,7 @@ func (m *Model) drawRows(rows []listedRow) vdom.Scene {
 	return scene
 }
 
-// drawInterventionsAt draws the routine notes of a row, or the others.
+// drawInterventionsAt draws either the routine or the non-routine interventions at a row.
 func (m *Model) drawInterventionsAt(r *row, routine bool) (scene vdom.Scene) {
 	for i, in := range m.interventions {
 		isAtRow := in.Line != nil && in.Line.File == m.at.file && r.last == lastLine(in.Line)
@@ -125,7 +127,8 @@ func drawFold(prefix string, r listedRow) *vdom.Group {
 	return g
 }
 
-// drawPlainRow draws a row without marks. The style sheet draws its number, so that copying leaves it out.
+// drawPlainRow draws a row without highlights or values. The style sheet draws the line number, so that it isn't copied
+// with the text.
 func drawPlainRow(key string, r *row) *vdom.Group {
 	g := &vdom.Group{}
 	g.Add(r.block(), key, "div", "data-line", strconv.Itoa(r.first))
@@ -141,7 +144,8 @@ func drawPlainRow(key string, r *row) *vdom.Group {
 	return g
 }
 
-// markRow returns a row of a line that can be clicked. Unless it carries values, it shares the plain row's elements.
+// markRow returns the group for a row that has a site. It reuses the plain row's elements, and adds the highlight, the
+// click command and, in a call, the recorded values.
 func (m *Model) markRow(r listedRow, run lineRun) *vdom.Group {
 	class, command := "ran", when(run.line != nil, commandLine)
 	switch {
@@ -176,7 +180,8 @@ func (m *Model) markRow(r listedRow, run lineRun) *vdom.Group {
 	return g
 }
 
-// drawValues adds what came of a line to its row. The current line has its conditions and its rules in the card.
+// drawValues adds a line's recorded values to its row. For the current line, it omits the conditions and rules, because
+// the card shows them.
 func (m *Model) drawValues(g *vdom.Group, site *probe.Site, run lineRun) {
 	key, count := g.Key()+"v", 0
 	add := func(tag, class string, text say.Text) {
@@ -214,7 +219,8 @@ func (m *Model) drawValues(g *vdom.Group, site *probe.Site, run lineRun) {
 	}
 }
 
-// conditionText returns a condition's result with its values, unless they only repeat a constant of the line.
+// conditionText returns a condition's operands and result, such as "1 ≥ 2, false". It omits operands that would only
+// repeat a constant in the source.
 func conditionText(c calls.Condition) string {
 	text, comparison := strconv.FormatBool(c.Holds), guide.Comparison(c)
 	if comparison == "" || c.Left == c.Right && strings.HasSuffix(c.Site.Text(), c.Right) {

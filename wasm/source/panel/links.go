@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/source/mirror"
 )
 
-// linkCommands are those with which other parts of the page lead into the panel.
+// linkCommands are the commands that links elsewhere on the page send to the panel.
 var linkCommands = commands{
 	mirror.CommandRule: withoutRequest(func(m *Model, rule string) {
 		if site := guide.LineOf(rule); site != nil {
@@ -42,7 +42,8 @@ var linkCommands = commands{
 	}),
 }
 
-// goToRunOfRule goes to a line of a rule that ran in the event, and reports whether there is one. It prefers the rule's main line.
+// goToRunOfRule goes to a line that implements the rule and ran in the event, and reports whether there is one. It
+// prefers the rule's main line.
 func (m *Model) goToRunOfRule(rule string) bool {
 	main := guide.LineOf(rule)
 	if main == nil || m.event == nil {

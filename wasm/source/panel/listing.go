@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/source/probe"
 )
 
-// In a long function, such as stepLeader, a call takes one of many cases. The others are folded.
+// In a long function, such as stepLeader, a call executes only one of many cases, so the listing folds the rest.
 const (
 	longFunctionRows = 50 // shorter functions are shown whole
 	foldRowsMin      = 8  // fewer rows are not worth a click
@@ -19,8 +19,8 @@ const (
 type listingState struct {
 	whole          bool  // the whole file is shown, and not only the function
 	unfolded       []int // the first lines of the folds that the user has opened in the current call
-	focusRequests  int   // when it changes, the listing gets the focus
-	revealRequests int   // when it changes, the page scrolls to the listing, which is below the other column on a phone
+	focusRequests  int   // incremented to give the listing the focus
+	revealRequests int   // incremented to scroll the page to the listing, which is below the tree on a phone
 	texts          map[*probe.File]*fileText
 }
 
@@ -44,8 +44,8 @@ func (l *listingState) text(file *probe.File) *fileText {
 // listedRow is a row that the listing shows, or a fold that starts with it.
 type listedRow struct {
 	*row
-	site   *probe.Site // the marked line or function that it belongs to; may be nil
-	folded int         // the number of lines in the fold; 0 if it is none
+	site   *probe.Site // the row's site according to markedSites; may be nil
+	folded int         // the number of lines in the fold; 0 for an ordinary row
 }
 
 func (m *Model) showsWholeFile() bool { return m.listing.whole || m.browsing || m.at.site == nil }
@@ -76,8 +76,9 @@ func (m *Model) listedRows() (list []listedRow) {
 	return m.foldRows(list)
 }
 
-// markedSites returns, by line, the sites that can be clicked: the current call's function and lines or, without a call, all
-// statements. If several share a line, it goes to the current one, or else to the first.
+// markedSites returns the sites to highlight or make clickable, indexed by line number. With a current call, these are
+// its function and the lines that ran in it; otherwise they are all statements. If several sites share a line number,
+// the current one wins, or else the first.
 func (m *Model) markedSites(lines int) []*probe.Site {
 	sites := make([]*probe.Site, lines+1)
 	mark := func(s *probe.Site) {
@@ -103,7 +104,7 @@ func (m *Model) markedSites(lines int) []*probe.Site {
 	return sites
 }
 
-// foldRows folds long stretches of rows that didn't run. The comments around the lines that ran stay.
+// foldRows folds long stretches of rows that didn't run. The comments around the lines that ran stay visible.
 func (m *Model) foldRows(list []listedRow) (out []listedRow) {
 	stays := make([]bool, len(list))
 	stays[len(list)-1] = true
@@ -142,14 +143,14 @@ func (m *Model) isListed(site *probe.Site, listed []listedRow) bool {
 	return site.File == m.at.file && slices.ContainsFunc(listed, showsEnd)
 }
 
-// lineRun is the run of a line that the listing shows.
+// lineRun is the execution of a line whose values the listing shows.
 type lineRun struct {
 	line          *calls.Line
-	number, count int // it is this one of so many runs in the call, counted from 1
+	number, count int // line is execution 2 of 5 in the call, for example; counted from 1
 }
 
-// nearestRuns returns a run of each line in the current call. In a loop, that is the latest one up to the current line, or else the
-// first one after it.
+// nearestRuns picks one execution of each line in the current call. For a line in a loop, it picks the latest execution
+// up to the current position, or else the first one after it.
 func (m *Model) nearestRuns() map[*probe.Site]lineRun {
 	if m.at.call == nil {
 		return nil

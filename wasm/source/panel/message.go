@@ -17,29 +17,30 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// messageState is the bar above the calls: the messages of the event, and the journey of one of them.
+// messageState is the state of the message bar, which shows the event's messages and the journey of one of them.
 type messageState struct {
 	follower follow.Follower
 
-	event             *replay.Event // the event and the branch for which the rest was computed
+	// The fields below were computed for this event and branch.
+	event             *replay.Event
 	branchFingerprint core.Fingerprint
 
 	messages   []follow.Message
-	chosen     int // the index of the followed message; -1 if the event only ends its journey, as a crash does
+	chosen     int // the followed message's index, or -1 if it isn't listed, as when a crash ends its journey
 	followed   follow.Message
-	isPinned   bool            // the user follows that message, so it doesn't change with the current line
+	isPinned   bool            // the user chose the message, so it doesn't change with the current line
 	journey    *follow.Journey // nil if there is no message
-	limit      int             // how far the journey was searched for
+	limit      int             // the search limit that was used: follow.Near or follow.Far
 	chosenStop int             // the index of the stop that the user has chosen, or -1
 	showsAll   bool
 }
 
-// messagesShownMax is the number of messages that are offered before the user asks for all.
+// messagesShownMax is the number of message buttons that are shown until the user asks for all of them.
 const messagesShownMax = 3
 
 const (
 	commandMessage     = "message"      // follows the event's message with this index
-	commandAllMessages = "all-messages" // shows all messages, or only the first
+	commandAllMessages = "all-messages" // shows all messages, or only the first few
 	commandStop        = "stop"         // goes to the journey's stop with this index
 	commandFurther     = "further"      // looks further for stops that were not found
 	commandPageEvent   = "page-event"   // returns to the event that the page shows
@@ -69,7 +70,8 @@ var messageCommands = commands{
 	}),
 }
 
-// follower returns the follower, on a branch with the event that is shown, and the fingerprint at the end of that branch.
+// follower returns the follower, set to a branch that contains the shown event, and the fingerprint at the end of that
+// branch.
 func (m *Model) follower() (*follow.Follower, core.Fingerprint) {
 	f, h, end := &m.message.follower, m.view.History, m.view.End
 	f.Use(h, end)
@@ -80,8 +82,8 @@ func (m *Model) follower() (*follow.Follower, core.Fingerprint) {
 	return f, h.Fingerprint(end)
 }
 
-// currentMessages brings the bar up to date and returns it, or nil if no event is shown. Unless the user follows a message, it
-// shows that of the current line.
+// currentMessages updates and returns the message bar's state, or returns nil if no event is shown. Unless a message is
+// pinned, it follows the message that belongs to the current line.
 func (m *Model) currentMessages() *messageState {
 	if m.event == nil {
 		return nil
@@ -98,7 +100,8 @@ func (m *Model) currentMessages() *messageState {
 	return s
 }
 
-// enter goes to another event or branch. A pinned message stays if the event is the same, or one of its stops.
+// enter updates the state for a new event or branch. A message stays pinned if the event is unchanged, or is one of the
+// message's stops.
 func (s *messageState) enter(e *replay.Event, end core.Fingerprint) {
 	isSameEvent, isSameBranch := s.event == e, s.branchFingerprint == end
 	s.event, s.branchFingerprint, s.messages, s.chosenStop, s.showsAll = e, end, follow.Messages(e), -1, false
@@ -136,7 +139,8 @@ func (s *messageState) hasStop(i int) bool {
 	return s.journey != nil && 0 <= i && i < len(s.journey.Stops)
 }
 
-// goToStop goes to the line of a stop. It asks the page for the stop's event or, if the page can't move, shows that event alone.
+// goToStop goes to the line of a stop, and asks the page to move to the stop's event. If the page is locked, as in a
+// challenge, the panel shows that event while the page stays where it is.
 func (m *Model) goToStop(index string) Request {
 	s := m.currentMessages()
 	i, err := strconv.Atoi(index)
@@ -194,7 +198,7 @@ func (s *messageState) drawMessageButtons(g *vdom.Group, bar string) {
 	}
 	hidden, named := 0, [len(roleNames)]bool{}
 	for i, message := range s.messages {
-		// A button for just one more would take the room of that message.
+		// Don't hide a single message, because the "1 more" button would take as much room.
 		if i >= messagesShownMax && i != s.chosen && !s.showsAll && len(s.messages) > messagesShownMax+1 {
 			hidden++
 			continue

@@ -8,11 +8,11 @@ import (
 // position is the place in the library that the panel shows. Its zero value is nowhere.
 type position struct {
 	file         *probe.File
-	site         *probe.Site // a line or a function; nil at the top of a file, and at a row
+	site         *probe.Site // a line or a function; nil at the top of a file, or if lineNumber is set
 	call         *calls.Call // nil if no call of the event is shown
-	line         *calls.Line // the run of site in call; nil if there is no call, or it has no lines
-	steppedOutOf *calls.Call // the call of line that the user has stepped out of, if any
-	lineNumber   int         // without a site, the number of a comment's or a declaration's line; 0 at the top of a file
+	line         *calls.Line // the execution of site in call; nil if there is no call, or it has no lines
+	steppedOutOf *calls.Call // the call in line.Calls that the user has just stepped out of, if any
+	lineNumber   int         // the selected line if it has no site, such as a comment; otherwise 0
 }
 
 // goToLine goes to a line that ran in the event, and stops browsing.
@@ -24,8 +24,8 @@ func (m *Model) goToLine(line *calls.Line) {
 // goToSite goes to a line or a function without showing any call of it.
 func (m *Model) goToSite(site *probe.Site) { m.moveTo(position{file: site.File, site: site}) }
 
-// goToRunOf goes to a run of a line in the event or, if it didn't run, to the line itself. Of several runs it takes the one that
-// decided, or else the first.
+// goToRunOf goes to an execution of a line in the event or, if it didn't run, to its source. Among several executions,
+// it prefers one that is, or leads to, the deciding line, and otherwise takes the first.
 func (m *Model) goToRunOf(site *probe.Site) {
 	if line := m.runOf(site); line != nil {
 		m.goToLine(line)
@@ -59,7 +59,7 @@ func (m *Model) goToStart(c *calls.Call) {
 	m.moveTo(lineOf(c, 0))
 }
 
-// goToCall goes to a call: to the line that leads to the decision, or else to the first one.
+// goToCall goes to the line of c that is, or leads to, the deciding line. If there is none, it goes to c's first line.
 func (m *Model) goToCall(c *calls.Call) {
 	for line := m.decision; line != nil; line = line.In.Caller {
 		if line.In == c {
@@ -70,7 +70,7 @@ func (m *Model) goToCall(c *calls.Call) {
 	m.goToStart(c)
 }
 
-// goToDecision goes to where an event opens.
+// goToDecision goes to the event's initial position: the deciding line or, failing that, the first call.
 func (m *Model) goToDecision() {
 	m.listing.whole = false
 	switch {

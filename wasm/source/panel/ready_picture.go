@@ -17,7 +17,7 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// These are the lengths at which the lists of a Ready are clipped.
+// These limit how many entries and messages are drawn in each list.
 const (
 	readyEntriesMax  = 3
 	readyMessagesMax = 4
@@ -61,7 +61,7 @@ var progressStyles = [...]struct {
 	follow.Waiting: {"waiting", "waits"}, follow.Failed: {"failed", "failed"},
 }
 
-// addPart adds the box of a part. request is the message that asks a thread for it, or nil.
+// addPart adds the box for one part of the Ready. request is the part's MsgStorageAppend or MsgStorageApply, or nil.
 func (p readyPicture) addPart(list, name string, title say.Text, progress follow.Progress, request *raftpb.Message) string {
 	style := progressStyles[progress]
 	part := p.Add(list, list+"."+name, "li", "class", "source-part "+style.class, "data-testid", "source-ready-"+name)
@@ -106,7 +106,7 @@ func (p readyPicture) drawWrite(part string) {
 		// Translators: The write must be flushed to disk.
 		p.AddText(part, part+".sync", "p", "must sync", "class", "note")
 		setCodeTitle(p.Group, "MustSync: true")
-	case hasSnapshot: // MustSync doesn't speak of snapshots.
+	case hasSnapshot: // MustSync ignores snapshots, so "no sync needed" would be wrong.
 	case raft.IsEmptyHardState(rd.HardState):
 		p.addNote(part, "nothing", "nothing new, but earlier writes come first")
 	default:
@@ -126,8 +126,8 @@ func (p readyPicture) lacksVoteOnDisk() bool {
 	return p.node.Saved().Vote.Node == 0 && p.node.Options().Breaks.Has(core.BreakVoteNotPersisted)
 }
 
-// classOfWritten returns the class of an entry to write: as in the logs, it is dashed until it is on disk, and filled once it is
-// committed.
+// classOfWritten returns the CSS class for an entry in the Write part. As in the log view, an entry is dashed until it
+// is on disk, and filled once it is committed.
 func (p readyPicture) classOfWritten(e *raftpb.Entry) string {
 	if p.ready.Write != follow.Done {
 		return "unsaved"
@@ -175,7 +175,7 @@ func (p readyPicture) drawApply(part string) {
 	p.drawResponses(part, request)
 }
 
-// requestFor returns the Ready's message to a thread, or nil.
+// requestFor returns the Ready's message to the append or apply thread, or nil.
 func (p readyPicture) requestFor(thread uint64) *raftpb.Message {
 	for _, m := range p.ready.Raft.Messages {
 		if m.GetTo() == thread {
@@ -190,7 +190,7 @@ func (p readyPicture) drawResponses(part string, request *raftpb.Message) {
 	p.drawMessages(part, request.GetResponses(), "then")
 }
 
-// drawMessages draws a list of messages after a word, which may be "". Neighbours that look the same share a pill.
+// drawMessages draws a list of messages after an optional label. Consecutive messages that look the same share a pill.
 func (p readyPicture) drawMessages(part string, messages []*raftpb.Message, label say.Text) {
 	if len(messages) == 0 {
 		return
@@ -219,7 +219,7 @@ func (p readyPicture) drawMessages(part string, messages []*raftpb.Message, labe
 	}
 }
 
-// sharePill reports whether a message joins the receivers of first, of which previous is the last.
+// sharePill reports whether m can be added to the pill that so far covers the messages from first to previous.
 func (p readyPicture) sharePill(first, previous, m *raftpb.Message) bool {
 	self := uint64(p.ready.Node)
 	firstGoesToPeer := first.GetTo() != self && first.GetTo() != raft.None
@@ -228,7 +228,7 @@ func (p readyPicture) sharePill(first, previous, m *raftpb.Message) bool {
 	return firstGoesToPeer && goesToLaterPeer && saysTheSame
 }
 
-// drawEntries draws entries as the logs do. look returns the class of each.
+// drawEntries draws entries as the log view does. classOf returns each entry's CSS class.
 func (p readyPicture) drawEntries(part string, entries []*raftpb.Entry, classOf func(*raftpb.Entry) string) {
 	if len(entries) == 0 {
 		return

@@ -10,7 +10,8 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// step is a way to move from the current line. Left and Right are not among the keys, because they go to other events.
+// step is a debugger command, such as step over. No step uses the Left or Right key, because the page uses those to
+// move between events.
 type step struct {
 	label, help say.Text
 	key, keyCap string // KeyboardEvent.key, and what the button shows for it
@@ -44,8 +45,8 @@ func (m *Model) steps() []step {
 	return nil
 }
 
-// stepKeys lists the keys that the panel takes from the page. The letters are always among them, so that one press too many doesn't
-// start an action of the page.
+// stepKeys lists the keys that the panel intercepts. I and O are included even when they do nothing, so that an extra
+// key press doesn't trigger one of the page's shortcuts.
 func (m *Model) stepKeys() string { return "i I o O" + when(m.at.file != nil, " ArrowUp ArrowDown") }
 
 // step takes the step with this key, if it is possible.
@@ -106,7 +107,8 @@ func (m *Model) back() position {
 	return position{}
 }
 
-// into returns the start of the line's next call, passing over small ones if there is another. Without a call, it steps over.
+// into returns the start of the next call that the current line makes. It skips calls that have no row in the tree,
+// unless none of the line's calls has one. If no call is left, it steps over.
 func (m *Model) into() position {
 	if m.at.line == nil {
 		return m.over()

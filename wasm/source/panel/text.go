@@ -15,8 +15,8 @@ type fileText struct {
 	rows  []*row
 }
 
-// row is a line of code, or a paragraph of a comment. The column is often narrower than the library's comments, so their lines are
-// joined, and the browser breaks them again.
+// row is a line of code, or a paragraph of a comment. The listing is often narrower than the library's comments, so
+// their lines are joined and the browser rewraps them.
 type row struct {
 	first, last int // its lines, counted from 1
 	indent      int // in tabs
@@ -24,7 +24,7 @@ type row struct {
 	isComment   bool
 	isProse     bool // a comment that needs no fixed width
 
-	plain *vdom.Group // the row without marks, once it has been drawn
+	plain *vdom.Group // a cache of drawPlainRow's result
 }
 
 // piece is text in one colour. The class is "k" for keywords, "c" for comments, "s" for strings and numbers, and otherwise "".
@@ -49,10 +49,10 @@ func (t *fileText) add(r *row) {
 	words, isSentence := strings.CutPrefix(t.lines[r.first-1], "// ")
 	r.isProse = r.isComment && isSentence && !strings.Contains(" "+words, "  ") && !strings.Contains(words, "\t")
 	if n := len(t.rows); n > 0 && r.isProse && !startsItem(words) {
-		// A short line has ended its paragraph on purpose.
+		// Assume that a line shorter than this ends its paragraph.
 		const lineMin = 50
 		before := t.rows[n-1]
-		words, isQuoted := strings.CutPrefix(words, "> ") // A quotation keeps only its first mark.
+		words, isQuoted := strings.CutPrefix(words, "> ") // A joined quotation keeps only its first ">".
 		isAlike := before.isProse && before.indent == r.indent && isQuoted == before.isQuotation()
 		if isAlike && len(t.lines[r.first-2])+4*r.indent >= lineMin {
 			before.last = r.last
@@ -113,12 +113,12 @@ func pieces(line string, classes []byte) (list []piece) {
 	return list
 }
 
-// lastLine returns the last line that belongs to a site itself: a function's body doesn't, nor that of a literal in a statement.
+// lastLine returns the number of a site's last line, not counting the body of a function or a function literal.
 func lastLine(site *probe.Site) int {
 	if site.Kind == probe.Function {
 		return site.Line
 	}
-	// A literal's site follows that of its line, after the line's conditions.
+	// In the table, a function literal comes after the statement that contains it and that statement's conditions.
 	for _, s := range probe.Library().Sites[site.ID+1:] {
 		if s.Parent != site {
 			break

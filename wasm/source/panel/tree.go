@@ -14,13 +14,13 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// treeRowsMax is the most rows that the tree draws at once, so that a patch stays small. They are those around the selected one.
+// treeRowsMax limits how many rows around the selected one are drawn, so that patches stay small.
 const treeRowsMax = 120
 
 // treeState is the tree of an event's calls.
 type treeState struct {
-	showSmall  bool // small calls have rows, too; this outlasts the event
-	generation int  // counts the events that were shown
+	showSmall  bool // small calls have rows too; kept when the event changes
+	generation int  // incremented whenever the event changes
 
 	calls []*calls.Call // in the order in which they began
 	order map[*calls.Call]int
@@ -62,7 +62,7 @@ func (t *treeState) index(rows []*guide.Row) {
 
 func (t *treeState) hasRow(c *calls.Call) bool { return t.rowOf[c] != nil }
 
-// reveal opens the calls around a call, which may be nil.
+// reveal expands the ancestors of c, which may be nil.
 func (t *treeState) reveal(c *calls.Call) {
 	for c != nil && c.Caller != nil {
 		c = c.Parent()
@@ -70,10 +70,11 @@ func (t *treeState) reveal(c *calls.Call) {
 	}
 }
 
-// callID returns a call as a command's argument. It includes the event, because a click may arrive after the next one.
+// callID returns an ID for c, to use as a command's argument. It includes the generation, because a click may arrive
+// after the event has changed.
 func (t *treeState) callID(c *calls.Call) string { return fmt.Sprint(t.generation, ".", t.order[c]) }
 
-// call returns the call with this name, or nil if it is not in the event.
+// call returns the call with this ID, or nil if it is not in the current event.
 func (t *treeState) call(id string) *calls.Call {
 	if index, isCurrent := strings.CutPrefix(id, fmt.Sprint(t.generation, ".")); isCurrent {
 		return item(t.calls, index)
@@ -81,8 +82,8 @@ func (t *treeState) call(id string) *calls.Call {
 	return nil
 }
 
-// items returns the visible rows, and the index of the selected call's among them, or -1. That call always has a row, even if it
-// is small or folded into a repeat.
+// items returns the visible rows, and the index of the selected call's row, or -1. The selected call gets an extra row
+// if the tree would otherwise hide it, as a small or repeated call.
 func (t *treeState) items(selected *calls.Call) (list []*treeItem, index int) {
 	extra := map[*calls.Call]*guide.Row{} // by parent
 	for c := selected; c != nil && !t.hasRow(c); c = c.Parent() {
@@ -115,7 +116,8 @@ func (m *Model) selectCall(id string) {
 	}
 }
 
-// toggleCall opens or closes a call. If that would hide the selected call, it selects this one.
+// toggleCall expands or collapses a call. If collapsing it hides the selected call, the collapsed call becomes
+// selected.
 func (m *Model) toggleCall(id string) {
 	c := m.tree.call(id)
 	if c == nil {
@@ -139,7 +141,8 @@ func (m *Model) toggleSmall() {
 
 const treeKeys = "ArrowUp ArrowDown ArrowLeft ArrowRight Home End Enter"
 
-// handleTreeKey handles the keys of ARIA's tree. The selection follows the focus, and Enter moves the focus to the file.
+// handleTreeKey implements the keys of the ARIA tree pattern. The selection follows the focus, and Enter moves the
+// focus to the listing.
 func (m *Model) handleTreeKey(key string) {
 	items, i := m.tree.items(m.at.call)
 	if len(items) == 0 {
@@ -186,7 +189,8 @@ func (m *Model) onlyNode() (node core.NodeID) {
 	return node
 }
 
-// drawTree draws the calls. The focus stays on the tree itself, so it survives when rows come and go.
+// drawTree draws the call tree. The container has the focus, rather than a row, so the focus isn't lost when rows are
+// removed.
 func (m *Model) drawTree(g *vdom.Group, parent string) {
 	node := m.onlyNode()
 	// Translators: Calls of the library's functions.
@@ -214,7 +218,7 @@ func (m *Model) drawTree(g *vdom.Group, parent string) {
 
 func (m *Model) rowID(c *calls.Call) string { return Root + "-call-" + strconv.Itoa(m.tree.order[c]) }
 
-// indentMax is the deepest indentation that the style sheet knows, of a call or of a line.
+// indentMax is the deepest indentation that the style sheet supports, for both calls and source lines.
 const indentMax = 12
 
 func (m *Model) drawTreeItem(g *vdom.Group, tree string, it *treeItem, namesNode bool) {
