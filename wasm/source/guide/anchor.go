@@ -9,20 +9,21 @@ import (
 	"glassraft/wasm/source/probe"
 )
 
-// anchor names a line of the library, or a part of a condition, without a line number. It is the name of a function, a colon, and
-// a few tokens that only one line or part in that function contains, or is equal to:
+// anchor identifies a line of the library, or a part of a condition, without a line number. It consists of a function's
+// name, a colon, and a snippet of source. Exactly one line or part in that function must contain the snippet, or else
+// exactly one must equal it:
 //
 //	raftLog.commitTo: l.committed =
 //
-// Where no tokens are unique, arrows lead from a unique line to the first match after it:
+// If no snippet is unique, start with a unique line. Each arrow then moves on to the first match after it:
 //
 //	stepFollower: case pb.MsgApp → electionElapsed
 type anchor string
 
-// line returns the statement or case that the anchor names, or nil if it doesn't fit the library.
+// line returns the statement or case that the anchor identifies, or nil if the anchor doesn't resolve.
 func (a anchor) line() *probe.Site { return search{a, false}.find().site }
 
-// part returns the part of a condition that the anchor names, or nil if it doesn't fit the library.
+// part returns the part of a condition that the anchor identifies, or nil if the anchor doesn't resolve.
 func (a anchor) part() *probe.Site { return search{a, true}.find().site }
 
 type search struct {
@@ -35,7 +36,7 @@ type found struct {
 	err  error
 }
 
-// searchCache caches all searches. It needs no lock, because only one goroutine may use a program with the traced copy.
+// searchCache needs no lock, because only one goroutine may use the instrumented library (see package probe).
 var searchCache = map[search]found{}
 
 func (s search) find() found {
@@ -108,8 +109,9 @@ func function(name string) *probe.Site {
 	return functions[name]
 }
 
-// Check returns an error for each anchor and name of a function in this package that doesn't fit the library.
+// Check returns an error for each anchor or function name in this package that doesn't match the library's source.
 func Check() error {
+	// Resolve every anchor, so that searchCache holds all the errors.
 	for _, d := range outcomes {
 		d.when.site()
 		d.at.site()

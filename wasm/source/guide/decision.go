@@ -9,8 +9,8 @@ import (
 	"glassraft/wasm/source/replay"
 )
 
-// Decision returns the line that decided what an event did. It returns nil if the library only looked something up or didn't run,
-// and if the recorder reached its limit, because the line may be among the missing ones.
+// Decision returns an event's deciding line. It returns nil if the library didn't run or only did look-ups. It also
+// returns nil if the recording is incomplete, because the deciding line may be missing from it.
 func Decision(e *replay.Event) *calls.Line {
 	lines := linesOf(e)
 	if !e.Complete || len(lines) == 0 {
@@ -32,7 +32,7 @@ func Decision(e *replay.Event) *calls.Line {
 			return lines[i]
 		}
 	}
-	// The message had no notable outcome. What is left is the case for its type, or the switch that has no such case.
+	// No listed outcome applies. Fall back to the case for the message's type, or to the switch if it has no such case.
 	for _, line := range slices.Backward(lines) {
 		isCaseOrSwitch := line.Site.Kind == probe.Case || strings.HasPrefix(line.Site.Text(), "switch")
 		if isCaseOrSwitch && dispatchers[line.In.Function.Name] {
@@ -45,7 +45,7 @@ func Decision(e *replay.Event) *calls.Line {
 // dispatchers are the functions that choose what to do by a message's type.
 var dispatchers = set("raft.Step stepLeader stepCandidate stepFollower")
 
-// linesOf returns the lines of an event in the order in which they began, without those of look-ups.
+// linesOf returns the lines of an event in the order in which they began. It skips look-ups, unless they panicked.
 func linesOf(e *replay.Event) (lines []*calls.Line) {
 	var add func([]*calls.Call)
 	add = func(list []*calls.Call) {
@@ -73,7 +73,8 @@ func panicking(lines []*calls.Line) *calls.Line {
 	return nil
 }
 
-// causeOfPanic returns the test that led to a panic or, if there is none, the line that panicked. It returns nil without a panic.
+// causeOfPanic returns the line whose condition guards an explicit panic or, failing that, the line that panicked. It
+// returns nil if there was no panic.
 func causeOfPanic(lines []*calls.Line) *calls.Line {
 	line := panicking(lines)
 	if line == nil {
@@ -87,7 +88,8 @@ func causeOfPanic(lines []*calls.Line) *calls.Line {
 	return line
 }
 
-// observation is something that a run of a line can show: that it ran at all, or the result of a part of its condition.
+// observation is something to look for in a recording: that a line ran, or that a part of a condition had a given
+// result.
 type observation struct {
 	anchor        anchor
 	isPart, holds bool
@@ -107,7 +109,7 @@ func (s observation) line() *probe.Site {
 	return site
 }
 
-// lastIn returns the index of the last line that shows the sign, or -1.
+// lastIn returns the index of the last line that matches the observation, or -1.
 func (s observation) lastIn(lines []*calls.Line) int {
 	site := s.site()
 	shows := func(c calls.Condition) bool { return c.Site == site && c.Holds == s.holds }

@@ -12,16 +12,17 @@ import (
 	"glassraft/wasm/source/replay"
 )
 
-// Intervention says where Glassraft behaves differently from what the library's source suggests.
+// Intervention is a note for the user about something Glassraft does that the library's source doesn't explain.
 type Intervention struct {
-	Line *probe.Site // a line that ran in the event; nil if it is about the whole event
+	Line *probe.Site // a line that ran in the event; nil if the note is about the whole event
 	Text say.Text
-	// IsRoutine is set if Glassraft does this in every run, so that it needs no warning. It then has a Line.
+	// IsRoutine is set if Glassraft does this in every run, so that it needs no warning. A routine note always has a
+	// Line.
 	IsRoutine bool
 }
 
-// Interventions returns those that affect an event: the random timeout that is replaced, rules that are switched off, and the driver's
-// deliberate mistakes.
+// Interventions returns the notes for an event, such as those about the replaced election timeout, rules that are
+// switched off, and deliberate bugs in the driver.
 func Interventions(e *replay.Event) []Intervention {
 	n := notes{event: e, lines: linesOf(e)}
 	for _, fx := range e.Effects {
@@ -53,7 +54,9 @@ const (
 	takesCommit     anchor = "raft.handleHeartbeat: commitTo"
 )
 
-// disabledRuleNotes says for each rule which line is deceived, and how. core/rules_driver.go does it. A text takes the rule's title and the node.
+// disabledRuleNotes holds a note for each rule that can be switched off, and the line that it belongs to.
+// core/rules_driver.go switches rules off by changing the values that the library sees. Each text is filled in with the
+// rule's title and the node.
 var disabledRuleNotes = map[core.Rule]struct {
 	at   anchor
 	text say.Text
@@ -82,7 +85,8 @@ var disabledRuleNotes = map[core.Rule]struct {
 		"“{rule}” is switched off on {node}. Glassraft records a yes from every voter, and repeats the node’s own vote to make the library count again."},
 }
 
-// breakAnchors has the line at which the library meets a deliberate bug of the driver. The other bugs act outside the library.
+// breakAnchors maps a deliberate driver bug to the line at which it affects the library. The bugs that aren't listed
+// act outside the library.
 var breakAnchors = map[core.Break]anchor{
 	core.BreakAppliedUnset:            "newRaft: c.Applied >",
 	core.BreakAppliedUnsetGuarded:     "newRaft: c.Applied >",
@@ -120,7 +124,7 @@ func (n *notes) addRoutine(at anchor, text say.Text) {
 	}
 }
 
-// add adds a note, at the anchor's line if that ran.
+// add adds a note. It attaches the note to the anchor's line if that line ran.
 func (n *notes) add(at anchor, text say.Text) {
 	note := Intervention{Text: text}
 	if n.ran(at) {
@@ -168,6 +172,7 @@ func (n *notes) effect(fx core.Effect) {
 }
 
 // hasRaisedCommit reports whether a message is a heartbeat whose commit index Glassraft has raised.
+// core/rules_driver.go stores the increase in RejectHint, which heartbeats don't otherwise use.
 func hasRaisedCommit(m *core.Message) bool {
 	return m.Raft.GetType() == raftpb.MsgHeartbeat && m.Raft.GetRejectHint() > 0
 }
@@ -183,7 +188,7 @@ func (n *notes) panicked(fx core.NodePanicked) {
 	n.list = append(n.list, note)
 }
 
-// addInactiveDefects notes the switches and bugs of a node that have not acted in this event.
+// addInactiveDefects adds notes for the node's disabled rules and deliberate bugs that had no effect in this event.
 func (n *notes) addInactiveDefects(node *core.Node) {
 	for _, rule := range node.Options().Without.List() {
 		acted := slices.ContainsFunc(n.event.Effects, func(fx core.Effect) bool {
@@ -218,7 +223,7 @@ func (n *notes) timeout(node *core.Node) {
 	if !n.ran(drawsTimeout) {
 		return
 	}
-	_, addsNodes := n.event.Event.(core.AddNodes) // They each get another timeout.
+	_, addsNodes := n.event.Event.(core.AddNodes) // Each new node has a different timeout, so don't name one.
 	if timer, runs := node.Timer(); runs && !node.IsLeader() && !addsNodes {
 		n.addRoutine(drawsTimeout, say.Fill("So that runs can be repeated, Glassraft replaces this random timeout with its own. In ticks, that of {node} is {ticks}.", node.ID(), timer.Total))
 	} else {
@@ -226,7 +231,7 @@ func (n *notes) timeout(node *core.Node) {
 	}
 }
 
-// input notes where the driver has made or changed a message itself.
+// input adds a note if the driver built or changed the event's message itself.
 func (n *notes) input() {
 	switch e := n.event.Event.(type) {
 	case core.Propose, core.ProposeConfChange, core.Read, core.ClientAct:

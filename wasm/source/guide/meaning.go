@@ -21,9 +21,9 @@ func Meaning(condition *probe.Site) string {
 
 var meaningOf map[*probe.Site]string
 
-// Comparison returns the values of a condition with the code's operator between them, such as "1 ≥ 2". It is true exactly when the
-// condition holds. If the condition calls a function that returns a comparison, they are the values of that, and a ! in front of the
-// call turns the operator round. It returns "" if they were not recorded.
+// Comparison formats a condition's operands with its operator, such as "1 ≥ 2", or returns "" if they were not
+// recorded. The resulting statement is true exactly when the condition holds. If the condition calls a function that
+// returns a comparison, that comparison is used, with the opposite operator if the call is negated.
 func Comparison(c calls.Condition) string {
 	holds := c.Holds
 	for c.Inner != nil {
@@ -43,7 +43,8 @@ var relations = map[string]struct{ own, opposite string }{
 	"==": {"=", "≠"}, "!=": {"≠", "="}, "<": {"<", "≥"}, "<=": {"≤", ">"}, ">": {">", "≤"}, ">=": {"≥", "<"},
 }
 
-// meanings has a sentence for parts of conditions. It is true exactly when the part holds, with any ! in front of it.
+// meanings describes parts of conditions. Each sentence must be true exactly when its part, including any leading !, is
+// true.
 var meanings = map[anchor]say.Text{
 	// Terms
 	"RawNode.Step: IsLocalMsg(":                        "This type of message never crosses the network",

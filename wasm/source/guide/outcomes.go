@@ -1,11 +1,12 @@
 package guide
 
-// outcome recognises an outcome by the sign when. The line with that sign decided, unless at is set. Then it is the last line up
-// to there that shows at, and the row applies only if there is one.
+// outcome describes how to recognize one outcome of an event, and how to find its deciding line. The event has the
+// outcome if a line matches the "when" field, and the last such line is the deciding one. If "at" is set, the deciding
+// line is instead the last match of "at" up to that point; without such a match, the outcome doesn't apply.
 type outcome struct{ when, at observation }
 
-// outcomes lists the outcomes. An event often has several, so the first row that applies wins: rare and weighty outcomes come
-// before the routine that goes with them.
+// outcomes is in order of priority: an event often has several outcomes, and the first one that applies wins. Rare and
+// important outcomes come before the routine ones that accompany them.
 var outcomes = []outcome{
 	// A node starts.
 	{when: ran("newRaft: r.loadState(")},
@@ -16,7 +17,7 @@ var outcomes = []outcome{
 	{when: holds("RawNode.Step: == nil")},
 	{when: holds("raft.Step: inLease"), at: ran("raft.Step: inLease :=")},
 
-	// A vote is refused because of the log, refused because it is taken, or granted.
+	// A vote is refused because of the log, refused because the node has voted or knows a leader, or granted.
 	{when: ran("raft.Step: isUpToDate( → rejected"), at: ran("raftLog.isUpToDate: return")},
 	{when: fails("raft.Step: canVote"), at: ran("raft.Step: canVote :=")},
 	{when: holds("raft.Step: isUpToDate(")},
@@ -33,11 +34,12 @@ var outcomes = []outcome{
 	{when: ran("stepFollower: case pb.MsgTimeoutNow")},
 	{when: ran("raft.hup: r.campaign(")},
 
-	// A leader gives up its role, or a transfer.
+	// A leader steps down, or abandons a leadership transfer.
 	{when: holds("stepLeader: QuorumActive")},
 	{when: holds("raft.tickHeartbeat: leadTransferee")},
 
-	// A snapshot is outdated, comes at the wrong time, lacks the node, only moves the commit index, or replaces the log.
+	// A snapshot is outdated, reaches a non-follower, doesn't list the node as a member, only advances the commit
+	// index, or replaces the log.
 	{when: holds("raft.restore: <= r.raftLog.committed")},
 	{when: holds("raft.restore: StateFollower")},
 	{when: holds("raft.restore: !found")},
@@ -58,7 +60,7 @@ var outcomes = []outcome{
 	{when: holds("raftLog.maybeCommit: matchTerm")},
 	{when: fails("raftLog.maybeCommit: matchTerm")},
 
-	// A leader sends a snapshot, because it lacks the entry before the follower's next one, or that one itself.
+	// A leader sends a snapshot, because it has compacted the follower's next entry or the entry before it.
 	{when: ran("raft.maybeSendSnapshot: r.send("), at: holds("raft.maybeSendAppend: prevTerm, err → err != nil")},
 	{when: ran("raft.maybeSendSnapshot: r.send("), at: holds("raft.maybeSendAppend: !sendIfEmpty → err != nil")},
 
@@ -84,10 +86,12 @@ var outcomes = []outcome{
 	{when: ran("newStorageAppendMsg: = r.msgsAfterAppend")},
 	{when: ran("RawNode.readyWithoutAccept: rd := Ready")},
 
-	// A message is from an earlier term. This comes after the Ready, because Advance may pass on an old response of the node's own.
+	// A message is from an earlier term. This ranks below taking a Ready, because Advance may step a stale response
+	// that the node sent to itself.
 	{when: holds("raft.Step: < r.Term")},
 
-	// A proposal is dropped, forwarded, emptied because of its membership change, or appended.
+	// A proposal is dropped, forwarded, replaced by an empty entry because its membership change is refused, or
+	// appended.
 	{when: holds("stepLeader: Progress[r.id]")},
 	{when: holds("stepLeader: r.leadTransferee != None")},
 	{when: holds("raft.increaseUncommittedSize: maxUncommittedSize")},
@@ -101,7 +105,7 @@ var outcomes = []outcome{
 	{when: ran("stepLeader: r.pendingConfIndex ="), at: ran("stepLeader: disableConfChangeValidation")},
 	{when: ran("raft.appendEntry: raftLog.append(")},
 
-	// A read is answered at once, held back, put to the followers, confirmed, dropped or forwarded.
+	// A read is answered at once, postponed, checked with the followers, confirmed, dropped or forwarded.
 	{when: holds("stepLeader: IsSingleton")},
 	{when: holds("stepLeader: committedEntryInCurrentTerm")},
 	{when: ran("sendMsgReadIndexResponse: ReadOnlyLeaseBased")},
@@ -122,14 +126,14 @@ var outcomes = []outcome{
 	{when: holds("stepFollower: ReadOnlyLeaseBased")},
 	{when: ran("stepFollower: r.lead != None")},
 
-	// The report of a write comes too late, or a thread has finished.
+	// The acknowledgement of a write is stale, or the append or apply thread has finished its work.
 	{when: holds("unstable.stableTo: !ok")},
 	{when: holds("unstable.stableTo: < u.offset")},
 	{when: ran("unstable.stableSnapTo: u.snapshot = nil"), at: ran("unstable.stableSnapTo: u.snapshot != nil")},
 	{when: ran("unstable.stableTo: gt !=")},
 	{when: ran("raftLog.appliedTo: l.applied =")},
 
-	// An election stays open.
+	// An election is still undecided.
 	{when: ran("stepCandidate: switch res"), at: fails("MajorityConfig.VoteResult: votedCnt >=")},
 
 	// A leader can't send the snapshot that a follower needs.

@@ -2,7 +2,7 @@ package guide
 
 import "glassraft/wasm/source/probe"
 
-// RulesAt returns the IDs of the rules in package reference that a line implements.
+// RulesAt returns the IDs of the Raft rules that a line implements. The rules are listed in wasm/app/reference.
 func RulesAt(line *probe.Site) (ids []string) {
 	if rulesAt == nil {
 		rulesAt = map[*probe.Site][]string{}
@@ -18,8 +18,8 @@ func RulesAt(line *probe.Site) (ids []string) {
 
 var rulesAt map[*probe.Site][]string
 
-// LineOf returns the line that implements a rule of package reference, or nil if there is no such rule. For a rule that the driver
-// has to keep, it is the line that hands the work to the driver.
+// LineOf returns the main line that implements a rule, or nil if there is no such rule. If the rule is the driver's
+// responsibility, this is the line that hands the work to the driver.
 func LineOf(rule string) *probe.Site {
 	for _, r := range rules {
 		if r.id == rule {
@@ -31,7 +31,7 @@ func LineOf(rule string) *probe.Site {
 
 const findsMajorityIndex anchor = "MajorityConfig.CommittedIndex: pos :="
 
-// MajorityLine returns the line that finds the highest index that a majority has.
+// MajorityLine returns the line that computes the highest index that is replicated on a majority.
 func MajorityLine() *probe.Site { return findsMajorityIndex.line() }
 
 // rules has the lines that implement each rule. The main one comes first.

@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/source/calls"
 )
 
-// summary says in a few words what came of a call. For most functions, that is their results.
+// summary describes a call's outcome in a few words. For most functions, it lists their results.
 func summary(c *calls.Call) say.Text {
 	switch special := summaries[c.Function.Name]; {
 	case c.Panic != "":
@@ -22,12 +22,12 @@ func summary(c *calls.Call) say.Text {
 	return results(c)
 }
 
-// hasOnlyValues reports whether a call's summary has no words of Glassraft's own.
+// hasOnlyValues reports whether a call's summary consists only of the library's values, and so must not be translated.
 func hasOnlyValues(c *calls.Call) bool {
 	return c.Panic == "" && (summaries[c.Function.Name] == nil || c.Function.Name == "raft.Step")
 }
 
-// summaries has the functions whose results say too little.
+// summaries holds custom summaries for the functions whose results say too little.
 var summaries = map[string]func(*calls.Call) say.Text{
 	"raft.Step": func(c *calls.Call) say.Text { return c.Arguments[0].Text },
 	"raft.send": sent,
@@ -126,7 +126,7 @@ func upToIndex(c *calls.Call) say.Text { return say.Fill("up to index {index}", 
 func sent(c *calls.Call) say.Text {
 	m := c.Arguments[0]
 	switch to := core.NodeID(m.Message.GetTo()); {
-	case to == 0: // A faulty driver has reset the message since.
+	case to == 0: // A buggy driver has reset the message after it was sent.
 		return m.Text
 	case m.Message.GetReject():
 		// Translators: A message that refuses something, such as a vote.
@@ -158,7 +158,7 @@ func messageCount(c *calls.Call) say.Text {
 	return say.Count(n, "{n} message", "{n} messages")
 }
 
-// prefixWithFollower puts the sender of the response that the caller handles in front of a text.
+// prefixWithFollower prefixes text with the follower whose response c's caller is handling, as in "S2: outdated".
 func prefixWithFollower(c *calls.Call, text say.Text) say.Text {
 	if caller := c.Parent(); caller != nil && len(caller.Arguments) > 0 && caller.Arguments[0].Message.GetFrom() != 0 {
 		return say.Fill("{name}: {value}", core.NodeID(caller.Arguments[0].Message.GetFrom()), text)

@@ -11,19 +11,19 @@ import (
 	"glassraft/wasm/source/replay"
 )
 
-// Row is a call in the folded tree.
+// Row is a call in the simplified tree.
 type Row struct {
-	Call    *calls.Call // the last one, if it is repeated
-	Name    string      // as short as is clear, such as "stepLeader" or "raft.maybeCommit"
-	Summary string      // what came of it, such as "true", "2 → 3" or "2 messages"; may be ""
+	Call    *calls.Call // the last call, if the row stands for several
+	Name    string      // the shortest clear name, such as "stepLeader" or "raft.maybeCommit"
+	Summary string      // the call's outcome, such as "true", "2 → 3" or "2 messages"; may be ""
 	IsCode  bool        // Summary holds only values of the library, which are never translated
-	Repeats int         // the number of calls in a row that did the same, such as idle ticks; at least 1
-	// Children are the calls that this one made, directly or through small helpers that are left out.
+	Repeats int         // the number of consecutive identical calls, such as idle ticks; at least 1
+	// Children are the calls that this one made, directly or through hidden small calls.
 	Children []*Row
 }
 
-// Tree returns the calls of an event with repeated calls folded. Unless small is set, it leaves out small helpers, but never the call
-// that decided, nor those that lead to it.
+// Tree returns the calls of an event, with consecutive identical calls merged into one row. Unless showSmall is set, it
+// hides small calls, but never the call with the deciding line or its callers.
 func Tree(e *replay.Event, showSmall bool) []*Row {
 	f := treeBuilder{showSmall: showSmall, deciding: map[*calls.Call]bool{}}
 	if line := Decision(e); line != nil {
@@ -36,10 +36,11 @@ func Tree(e *replay.Event, showSmall bool) []*Row {
 
 type treeBuilder struct {
 	showSmall bool
-	deciding  map[*calls.Call]bool // the call that decided, and its callers
+	deciding  map[*calls.Call]bool // the call with the deciding line, and its callers
 }
 
-// add appends the rows of some calls.
+// add appends the rows for a list of calls. A hidden look-up is dropped along with its children. Any other hidden call
+// is replaced by its children.
 func (f treeBuilder) add(rows []*Row, list []*calls.Call) []*Row {
 	for _, c := range list {
 		switch shown := f.showSmall || f.deciding[c]; {
@@ -71,7 +72,7 @@ func isRepeat(a, b *Row) bool {
 	return slices.EqualFunc(a.Call.Lines, b.Call.Lines, sameLine) && slices.EqualFunc(a.Children, b.Children, sameRow)
 }
 
-// isLookUp reports whether a call only looks something up, for the driver or for a line of the library's log.
+// isLookUp reports whether a call only reads state, either for the driver or for one of the library's log messages.
 func isLookUp(c *calls.Call) bool {
 	if c.Caller != nil {
 		return strings.Contains(c.Caller.Site.Text(), ".logger.") && !strings.Contains(c.Caller.Site.Text(), "func(")
@@ -82,10 +83,11 @@ func isLookUp(c *calls.Call) bool {
 // lookUps are the methods of a node that change nothing.
 var lookUps = set("RawNode.HasReady RawNode.Status RawNode.BasicStatus RawNode.WithProgress")
 
-// restoreFunction is the function that builds a configuration by adding its members one by one. Those changes are not real ones.
+// restoreFunction is confchange.Restore, which rebuilds a configuration by adding its members one by one. Its children
+// are hidden by default, because they would look like real membership changes.
 const restoreFunction = "Restore"
 
-// mainCalls are the functions that are not small helpers, apart from those that the driver calls.
+// mainCalls are the functions that get a row by default. The driver's own calls into the library needn't be listed.
 var mainCalls = set(`
 	newRaft raft.loadState raft.Step stepLeader stepCandidate stepFollower raft.send
 	raft.tickElection raft.tickHeartbeat raft.hup raft.campaign raft.poll
@@ -113,7 +115,7 @@ func set(names string) map[string]bool {
 	return s
 }
 
-// functionNames returns the names of all functions that the tree knows.
+// functionNames returns the function names that this package's tables use as keys, for Check.
 func functionNames() []string {
 	return slices.Concat(slices.Collect(maps.Keys(mainCalls)), slices.Collect(maps.Keys(lookUps)),
 		slices.Collect(maps.Keys(dispatchers)), slices.Collect(maps.Keys(summaries)))
@@ -122,7 +124,8 @@ func functionNames() []string {
 // shortNameCounts counts the declared functions with each short name.
 var shortNameCounts map[string]int
 
-// nameOf returns a function's name, with its receiver if the name alone could mean another function, or if it is a node's API.
+// nameOf returns a function's name for display. It includes the receiver if the name alone is ambiguous, or if the
+// function is an exported method of RawNode.
 func nameOf(f *probe.Site) string {
 	if shortNameCounts == nil {
 		shortNameCounts = map[string]int{}
