@@ -1,22 +1,27 @@
-// Package follow finds the way of a message through the library, the driver and the network, and the Ready that belongs to an event.
+// Package follow traces a message through etcd/raft (the library), the driver and the network. It also finds the Ready
+// that belongs to an event. It draws nothing.
 //
-// The chain of calls ends where raft.send puts a message into a slice. To find the rest, a [Follower] replays the events around it on
-// one cluster, where the message keeps its address until the network gives it an ID. It never matches messages by their contents, and
-// says so if it can't tell. It draws nothing.
+// An event's call tree shows a message only until raft.send appends it to a slice. To find out what happens next, a
+// [Follower] replays the surrounding events on a single cluster. There it recognizes the message by its pointer, until
+// the network assigns an ID. It never matches messages by their contents, and reports any stops that it can't find.
 //
-// Read messages.go (which messages an event offers), journey.go (the result) and follower.go. node.go and network.go find the stops,
-// lines.go their lines. ready.go stands alone.
+// Read messages.go (the messages of an event), journey.go (the result) and follower.go. node.go and network.go find the
+// stops, and lines.go finds their source lines. ready.go can be read on its own.
 //
 //	var f follow.Follower
 //	f.Use(h, lastEvent)
 //	journey := f.Journey(event, 0, follow.Near) // of follow.Messages(event)[0]
 //
-// # Limits and Readys
+// # Terms
 //
-// If a message stays in its sender for more than 256 events, as when a disk hangs, "Look further" searches 4,096. Beyond that,
-// its stop says "not found".
+//	journey  everything that happens to one message, as a list of stops
+//	stop     one stage of a journey, such as queued, sent or handled; unrelated to the stops of wasm/narration
+//	line     one execution of a statement or a case clause in the library (see calls.Line)
+//	depth    an event's position on its branch, counted from 1
+//	thread   a node's simulated append or apply thread, with AsyncStorageWrites; each of its jobs is an operation
 //
-// For an event that takes a Ready, the tab shows that one, and for an event of the append or apply thread the Ready that asked for its work. Any
-// other event shows the Ready that the node would hand out if its driver asked at once. The real one may hold more, because other
-// events can come first.
+// # Limits
+//
+// A message can stay in its sender for a long time, as when a disk hangs. The search covers 256 events, or 4,096 after
+// the user clicks "Look further". Stops beyond that are shown as "not found".
 package follow

@@ -10,33 +10,34 @@ import (
 	"glassraft/wasm/source/replay"
 )
 
-// These are limits for the number of events through which a message is followed inside its sender, in each direction. Most leave
-// it within ten events. The time in the network has no limit.
+// Near and Far limit how many events are searched, backwards and forwards, while a message is inside its sender. Most
+// messages leave within ten events. Once a message is in the network, there is no limit.
 const (
-	Near = 256  // quick enough for every step
+	Near = 256  // quick enough to use for every event that is shown
 	Far  = 4096 // may take a browser some seconds
 )
 
 const (
-	windowMin = 16 // the number of events that the first attempt goes back
+	windowMin = 16 // how many events the first search goes back; each retry goes four times as far
 
-	// A history takes thousands of events to go back in a long run, so a Follower keeps a cluster of its own a little behind.
+	// Seeking backwards in a long history replays thousands of events, so a Follower caches a cluster (base) that lags
+	// lagMin events behind the requested depth.
 	lagMin     = 128
-	lagMax     = 160  // beyond this, that cluster catches up
-	catchUpMax = 2048 // beyond this, the history's checkpoints are nearer
+	lagMax     = 160  // if base lags further than this, it is advanced
+	catchUpMax = 2048 // if base lags further than this, seeking in the history is quicker
 )
 
 // Follower follows messages along one branch of a history. Call Use first.
 type Follower struct {
 	history     *history.History
-	branch      []history.EventID // the branch
-	fingerprint core.Fingerprint  // at its end
+	branch      []history.EventID // the branch's events, in order
+	fingerprint core.Fingerprint  // at the end of the branch
 
-	base            *core.Cluster // a cache; nil at first
+	base            *core.Cluster // a cached cluster to replay from; nil at first
 	baseFingerprint core.Fingerprint
 }
 
-// Use sets the branch: the one that ends with this event. The Follower may move in the history.
+// Use selects the branch whose last event is end. From then on, the Follower may change h's current position.
 func (f *Follower) Use(h *history.History, end history.EventID) {
 	if f.uses(h, end) {
 		return
@@ -77,6 +78,8 @@ func (f *Follower) Contains(id history.EventID) bool {
 func (f *Follower) Journey(e *replay.Event, index, limit int) *Journey {
 	m := Messages(e)[index]
 	depth := f.history.Depth(e.ID)
+	// pick finds the message among those that the watcher has seen. A message that was already in the network is traced
+	// from the event that sent it, and is recognized by its ID.
 	pick := func(s *senderWatcher) *Journey {
 		if s.event != e.ID || index >= len(s.messages) {
 			return nil
@@ -99,6 +102,7 @@ func (f *Follower) Journey(e *replay.Event, index, limit int) *Journey {
 	if m.Role == Created {
 		window = 0
 	}
+	// Replay from further and further back, until the journey's first stop is found.
 	for ; ; window *= 4 {
 		from := max(depth-window, 1)
 		s, c := newSenderWatcher(m.From), f.clusterAt(from-1)
@@ -117,7 +121,8 @@ func (f *Follower) Journey(e *replay.Event, index, limit int) *Journey {
 	}
 }
 
-// finish adds the stops that come after the cluster's latest event.
+// finish adds the stops that come after the cluster's latest event. It replays up to limit more events while the
+// message is inside its sender, and then follows the message through the network.
 func (f *Follower) finish(j *Journey, s *senderWatcher, c *core.Cluster, limit int) {
 	for ; j.ID == (core.MsgID{}) && j.last() < Handled; limit-- {
 		waits := j.has(WaitsForWrite, WaitsForApply)
@@ -146,7 +151,9 @@ func (f *Follower) finish(j *Journey, s *senderWatcher, c *core.Cluster, limit i
 	f.addNetworkStops(j, c.Events(), copies)
 }
 
-// observe does the next event on the cluster. The sender sees it if it is wanted and is one of its node's, or takes the node down.
+// observe executes the next event on c. If wanted is set, and the event belongs to the watched node and doesn't just
+// let time pass, it is recorded and passed to s. In any case, if the node is down afterwards, the journeys of its
+// unsent messages end.
 func (f *Follower) observe(s *senderWatcher, c *core.Cluster, id history.EventID, wanted bool) {
 	wanted = wanted && f.history.Mark(id).Node == s.id && !f.history.Silent(id)
 	if h := f.do(c, id, wanted); wanted {
@@ -157,7 +164,7 @@ func (f *Follower) observe(s *senderWatcher, c *core.Cluster, id history.EventID
 	}
 }
 
-// do does the next event on a cluster.
+// do executes the next event on c. If recorded is set, it also records the library's calls.
 func (f *Follower) do(c *core.Cluster, id history.EventID, recorded bool) execution {
 	h := execution{event: f.history.Event(id)}
 	if named := f.history.Mark(id).Message; named != (core.MsgID{}) {
@@ -178,7 +185,7 @@ func (f *Follower) do(c *core.Cluster, id history.EventID, recorded bool) execut
 	return h
 }
 
-// clusterAt returns a new cluster that has done the first events of the branch.
+// clusterAt returns a new cluster in the state after the first depth events of the branch.
 func (f *Follower) clusterAt(depth int) *core.Cluster {
 	behind := max(depth-lagMin, 0)
 	switch {

@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/source/probe"
 )
 
-// These are the library's functions that a message passes.
+// These are the library's functions that a message passes through.
 const (
 	functionSend           = "raft.send"
 	functionCollect        = "RawNode.readyWithoutAccept"
@@ -25,7 +25,7 @@ const (
 
 var stepFunctions = []string{"stepLeader", "stepCandidate", "stepFollower"}
 
-// These tokens tell the lines of those functions apart.
+// These snippets of source identify lines within those functions.
 const (
 	tokensQueue           = "r.msgs = "
 	tokensQueueAfterWrite = "r.msgsAfterAppend = "
@@ -46,8 +46,8 @@ func findCall(roots []*calls.Call, function string) *calls.Call {
 	return nil
 }
 
-// findLine returns the first line with these tokens that ran in a call, or nil. Unless round is nil, the search begins where a loop
-// comes to that message. The call may be nil.
+// findLine returns the first line that ran in c and contains tokens, or nil. If loopMessage is set, the search starts
+// at the loop iteration for that message. c may be nil.
 func findLine(c *calls.Call, tokens string, loopMessage *raftpb.Message) *calls.Line {
 	if c == nil {
 		return nil
@@ -62,8 +62,8 @@ func findLine(c *calls.Call, tokens string, loopMessage *raftpb.Message) *calls.
 	return nil
 }
 
-// handler returns the case that a call of RawNode.Step or raft.Step took for the type of its message. If there was none, it returns
-// the line with which the library gave up. The call may be nil.
+// handler returns the case clause that a call of RawNode.Step or raft.Step took for its message's type. If it took
+// none, handler returns the line at which the library returned early, and false. c may be nil.
 func handler(c *calls.Call) (line *calls.Line, isCase bool) {
 	if c == nil || len(c.Lines) == 0 {
 		return nil, false
@@ -84,7 +84,8 @@ func handler(c *calls.Call) (line *calls.Line, isCase bool) {
 	return c.Lines[len(c.Lines)-1], false
 }
 
-// arrival returns the stop at which a call of RawNode.Step or raft.Step dealt with its message.
+// arrival completes s from the call of RawNode.Step or raft.Step that received the message. It sets the line, and the
+// kind to Handled or Ignored.
 func (p callIndexes) arrival(s Stop, step *calls.Call) Stop {
 	line, isCase := handler(step)
 	s.Kind = Handled

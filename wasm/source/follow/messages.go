@@ -18,11 +18,11 @@ const (
 	Received  Role = iota // the event delivers it to a node
 	InNetwork             // the event loses, drops, duplicates, holds or releases it
 	InReady               // the event's Ready hands it out, or its Advance handles it
-	Response              // it has waited for the write or the apply that the event finishes
-	Created               // the library sends it in the event or, for send-snapshot, the driver does
+	Response              // it was waiting for the write or the apply that the event finishes
+	Created               // the library sends it in the event, or the driver does in a send-snapshot event
 )
 
-// Message is a message that has a part in an event.
+// Message is a message that is involved in an event.
 type Message struct {
 	Role     Role
 	Raft     *raftpb.Message
@@ -36,8 +36,9 @@ func Messages(e *replay.Event) []Message {
 	return execution{event: e.Event, inFlight: flight, effects: e.Effects, calls: e.Calls}.messages()
 }
 
-// MessageAt returns the index of the message that matters at a line, which may be nil: the one that the line sends, or else the one
-// that is being handled. Failing that it returns 0, which is the received message if there is one.
+// MessageAt returns the index of the message that is most relevant to a line: the message that the line sends, or else
+// the message that an enclosing call is handling. If there is none, or line is nil, it returns 0, which is the received
+// message if there is one.
 func MessageAt(messages []Message, line *calls.Line) int {
 	if line == nil {
 		return 0
@@ -56,15 +57,16 @@ func MessageAt(messages []Message, line *calls.Line) int {
 	return 0
 }
 
-// execution is an event as it was done on some cluster.
+// execution is an event as it ran on one particular cluster. Its message pointers are specific to that cluster.
 type execution struct {
 	event    core.Event
-	inFlight *core.Message // the message that the event names, or nil
+	inFlight *core.Message // the in-flight message that the event acts on, or nil
 	effects  core.Effects
 	calls    []*calls.Call // nil if they were not recorded
 }
 
-// messages returns the same list, but for the addresses, each time that the event is done.
+// messages lists the messages that are involved in the event. Every execution of an event yields the same list, apart
+// from the pointers, so an index identifies a message across replays.
 func (h execution) messages() []Message {
 	var list []Message
 	if m := h.inFlight; m != nil {
@@ -130,7 +132,8 @@ func (h execution) ready() (core.ReadyTaken, bool) {
 	return taken, ok
 }
 
-// finished returns the operation that a thread has finished, or nil. A clean stop also finishes operations, but drops their responses.
+// finished returns the operation that a thread has finished, or nil. It ignores the operations that a graceful shutdown
+// finishes, because their responses are dropped.
 func (h execution) finished() *core.Operation {
 	if done, ok := h.effects.First(core.KindOperationDone).(core.OperationDone); ok && isThread(h.event.Kind()) {
 		return done.Operation
@@ -153,8 +156,9 @@ func (h execution) sent() []*core.Message {
 	return list
 }
 
-// departures returns the messages that the driver gave to the network, by the library's address for them. The network copies some
-// messages, but the driver sends those of a Ready, or of a thread, in their order.
+// departures returns the messages that the driver gave to the network, keyed by the library's pointer to each. The
+// network holds clones of some messages, so they are paired by position: the driver sends the messages of a Ready or an
+// operation in order.
 func (h execution) departures() map[*raftpb.Message]*core.Message {
 	sent := h.sent()
 	var order []*raftpb.Message

@@ -4,8 +4,9 @@ import (
 	"glassraft/core"
 )
 
-// addNetworkStops adds what happened to a message after the event at this depth has given it to the network. copies is the number of
-// its copies that are in flight then. Only the followed copy gets its line, which takes a replay.
+// addNetworkStops adds a message's stops in the network, from the events after depth. copies is the number of its
+// copies that are in flight at that depth. Finding the line that handled a copy takes a replay, so it is done only for
+// the followed copy.
 func (f *Follower) addNetworkStops(j *Journey, depth, copies int) {
 	for _, id := range f.branch[depth:] {
 		if copies == 0 {
@@ -49,7 +50,8 @@ func (f *Follower) addNetworkStops(j *Journey, depth, copies int) {
 	}
 }
 
-// withDetails returns a message's last stop with the line that handled it, or with the reason why it was lost.
+// withDetails completes a message's last stop with the line that handled the message, or with the reason why it was
+// lost.
 func (f *Follower) withDetails(stop Stop) Stop {
 	h := f.do(f.clusterAt(f.history.Depth(stop.Event)-1), stop.Event, stop.Kind == Handled)
 	if reason, lost := h.loss(h.inFlight.ID); lost {

@@ -9,8 +9,8 @@ import (
 	"glassraft/wasm/source/calls"
 )
 
-// senderWatcher watches one node while a cluster replays, and notes the stops of its messages until they reach the network. It knows them
-// by their addresses, which last only as long as that cluster.
+// senderWatcher watches one node during a replay, and collects the stops of its messages until they reach the network.
+// It identifies messages by pointer, so it works with only one cluster.
 type senderWatcher struct {
 	id     core.NodeID
 	unsent map[*raftpb.Message]*Journey // the messages that the node still holds
@@ -19,7 +19,7 @@ type senderWatcher struct {
 	// These describe the event that is being observed.
 	event       history.EventID
 	messages    []Message
-	indexes     map[*raftpb.Message]int // in messages
+	indexes     map[*raftpb.Message]int // each message's index in messages
 	callIndexes callIndexes
 }
 
@@ -64,6 +64,7 @@ func (s *senderWatcher) observe(id history.EventID, h execution) {
 	}
 }
 
+// noteCreated starts a journey for each message that the library created in the event.
 func (s *senderWatcher) noteCreated(h execution) {
 	for c := range calls.All(h.calls...) {
 		switch name := c.Function.Name; {
@@ -76,6 +77,7 @@ func (s *senderWatcher) noteCreated(h execution) {
 				s.add(m, QueuedAfterWrite, line)
 			}
 		case name == functionAppendResponse || name == functionApplyResponse:
+			// With synchronous writes, acceptReady creates these responses for Advance. They aren't followed.
 			if c.Parent().Function.Name == functionAccept {
 				break
 			}
@@ -133,7 +135,7 @@ func (s *senderWatcher) noteDeparture(h execution, m *raftpb.Message, flight *co
 	delete(s.unsent, m)
 }
 
-// noteSelfDeliveries notes the messages that reach the node itself without the network.
+// noteSelfDeliveries adds the last stop for messages that the node delivers to itself, bypassing the network.
 func (s *senderWatcher) noteSelfDeliveries(h execution) {
 	for _, root := range h.calls {
 		var steps []*calls.Call
