@@ -6,12 +6,12 @@ import (
 	"glassraft/wasm/source/probe"
 )
 
-// visitsMax is the number of visits of sites that count in one event. The recorder also keeps other values, which make up to
-// three steps for each visit, and it must not reach its limit before the line.
+// visitsMax limits how many site visits are indexed per event. When the user opens a hit, probe.Record must get to the
+// line within probe.StepsMax, and it takes up to three steps per visit because it also records values.
 const visitsMax = probe.StepsMax / 10
 
-// eventsMax is the number of events that count in one run. A few lessons go on for thousands more, which would double the time for the
-// index, and make poor examples. A line that only they reach needs a script.
+// eventsMax limits how many events are indexed per run. A few lessons go on for thousands more, which would double the
+// indexing time and make poor examples. A line that only those later events reach needs its own script.
 const eventsMax = 600
 
 // Hit is an event of a known run in which a line runs.
@@ -20,31 +20,33 @@ type Hit struct {
 	Event history.EventID
 	Depth int // the event's number, as the page shows it
 
-	cost int // the index keeps the hit with the lowest
+	cost int // for each site, the index keeps the hit with the lowest cost
 }
 
-// History plays the run, and returns it at the event.
+// History plays the run, and returns its history positioned at the hit's event.
 func (hit Hit) History() *history.History {
 	h := hit.Run.play(history.EventsMax)
 	must(h.Seek(hit.Event))
 	return h
 }
 
-// Index knows a Hit for each function and line that runs in the runs that it has played, and for each result of a condition.
+// Index holds the best Hit for each function, line and condition result in the runs that it has played so far.
 type Index struct {
 	runs   []*Run
 	played int
-	// Both are indexed by the ID of a site. A condition is in hits where it holds, and in fails where it doesn't.
+	// Both slices are indexed by site ID. For a condition, hits has an event in which it is true, and fails has one in
+	// which it is false. Other sites use only hits.
 	hits, fails []Hit
 }
 
-// NewIndex returns an index that has played none of these runs yet. It needs the traced copy of the library.
+// NewIndex returns an index that has played none of these runs yet. It needs the instrumented library (see package
+// probe).
 func NewIndex(runs []*Run) *Index {
 	sites := len(probe.Library().Sites)
 	return &Index{runs: runs, hits: make([]Hit, sites), fails: make([]Hit, sites)}
 }
 
-// Progress returns the number of runs that have been played, and that of all runs.
+// Progress returns the number of runs that have been played, and the total.
 func (x *Index) Progress() (played, all int) { return x.played, len(x.runs) }
 
 // Complete reports whether all runs have been played.
@@ -55,7 +57,7 @@ func (x *Index) Find(site *probe.Site) (hit Hit, found bool) {
 	return x.FindResult(site, true)
 }
 
-// FindResult returns the simplest event in which a part of a condition has this result.
+// FindResult returns the simplest event in which a condition has the given result.
 func (x *Index) FindResult(condition *probe.Site, holds bool) (hit Hit, found bool) {
 	hit = *x.slot(condition.ID, holds)
 	return hit, hit.Run != nil
@@ -68,7 +70,7 @@ func (x *Index) slot(site int, holds bool) *Hit {
 	return &x.fails[site]
 }
 
-// Count returns the number of statements in a file that a run reaches, and that of all its statements.
+// Count returns the number of statements in a file that some run reaches, and the total.
 func (x *Index) Count(file *probe.File) (reached, all int) {
 	for _, site := range file.Sites {
 		if site.Kind.IsLine() && site.Kind != probe.Case {
@@ -97,8 +99,9 @@ func (x *Index) PlayNext() (events int) {
 	return h.Len()
 }
 
-// watchBranch does the events up to the end of a branch again, on a bare cluster. A script and a history also call the library between
-// events, to look at the nodes and to copy them, and the panel can't show those calls.
+// watchBranch replays a branch on a fresh cluster, and indexes the sites that its events reach. It can't watch the
+// original run: scripts and histories also call etcd/raft between events, to inspect and copy nodes, and the Source tab
+// can't show those calls.
 func (x *Index) watchBranch(run *Run, h *history.History, end history.EventID) {
 	branch := make([]history.EventID, h.Depth(end))
 	for id := end; id != history.Start; id = h.Parent(id) {
@@ -117,7 +120,7 @@ func (x *Index) watchBranch(run *Run, h *history.History, end history.EventID) {
 			}
 		}
 		if recordLine := func(site int) { record(site, true) }; h.Silent(id) {
-			probe.Watch(do, recordLine) // Idle ticks are most of a run, and decide nothing.
+			probe.Watch(do, recordLine) // Idle ticks are most of a run, so save time by ignoring their conditions.
 		} else {
 			probe.WatchTruths(do, recordLine, record)
 		}
@@ -125,9 +128,10 @@ func (x *Index) watchBranch(run *Run, h *history.History, end history.EventID) {
 	}
 }
 
-// runCost returns what a hit in a run costs besides the events before it. number is the run's place in the list. Short runs and early lessons
-// are the easiest to understand. A script is about something unusual, so it should only show the lines for that. A faulty run is the last
-// resort, because it shows what Raft doesn't do.
+// runCost returns the base cost of a hit in a run; the caller adds the number of events before the hit. number is the
+// run's position in the list. Short runs and early lessons are the easiest to understand. Scripts show unusual
+// situations, so they cost extra. A faulty run is the last resort, because it shows behaviour that correct Raft doesn't
+// have.
 func runCost(run *Run, number int, h *history.History) int {
 	const scriptCost = 150
 	cost := h.Len() / 4

@@ -11,18 +11,19 @@ import (
 type Reason uint8
 
 const (
-	Unknown       Reason = iota // runs call the function, but none takes the way to this line
+	Unknown       Reason = iota // runs call the function, but none gets to this line
 	NotCalled                   // no known run calls the function in an event
 	Panics                      // the line is a panic
-	UsesRawNode                 // the line belongs to raft.Node, which the engine doesn't use
-	NoBootstrap                 // the engine puts the first configuration on the disk
+	UsesRawNode                 // the line belongs to raft.Node, which the simulator doesn't use
+	NoBootstrap                 // the simulator writes the initial configuration to disk instead of calling Bootstrap
 	OwnStorage                  // the line belongs to raft.MemoryStorage
-	OwnLogger                   // the engine gives each node a logger
-	BuildsMessage               // the function only passes a message to Step, and the engine builds that message itself
-	ValidConfig                 // the line refuses a raft.Config, and the engine checks its options first
+	OwnLogger                   // the line is in logger.go, and the simulator gives each node its own logger
+	BuildsMessage               // the function only passes Step a message, which the simulator builds itself
+	ValidConfig                 // the line rejects an invalid raft.Config, and the simulator checks its options first
 )
 
-// Why returns why no known run reaches a function or a line. It means nothing for a site that Find finds, or before the index is complete.
+// Why returns why no known run reaches a function or a line. The result is meaningful only if the index is complete and
+// Find doesn't find the site.
 func (x *Index) Why(site *probe.Site) Reason {
 	if reason := Unused(site); reason != Unknown {
 		return reason
@@ -41,7 +42,8 @@ func (x *Index) Why(site *probe.Site) Reason {
 	return Unknown
 }
 
-// Unused returns the reason if the engine never calls the function that a site is in, whatever the run. Otherwise it returns Unknown.
+// Unused reports why the simulator never calls the function that contains a site, in any run. It returns Unknown if
+// there is no such reason.
 func Unused(site *probe.Site) Reason {
 	switch name := site.Declaration().Name; {
 	case strings.HasPrefix(name, "node."), slices.Contains([]string{"StartNode", "RestartNode", "setupNode", "newNode"}, name):
@@ -58,7 +60,7 @@ func Unused(site *probe.Site) Reason {
 	return Unknown
 }
 
-// Above returns the nearest line above a line of the same function that a known run reaches, or nil if there is none.
+// Above returns the nearest earlier line in the same function that a known run reaches, or nil if there is none.
 func (x *Index) Above(line *probe.Site) (above *probe.Site) {
 	for _, site := range line.File.Sites {
 		isAbove := site.Kind.IsLine() && site.Line < line.Line && site.Declaration() == line.Declaration()

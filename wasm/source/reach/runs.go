@@ -15,14 +15,14 @@ import (
 	"glassraft/web"
 )
 
-// scripts reach the lines that the lessons don't. Each has a title, and one say that tells what it shows.
+// scripts reach the lines that the lessons don't. Each has a title, and one "say" command that describes it.
 //
 //go:embed scripts/*.txt
 var scripts embed.FS
 
 // Run is a known run.
 type Run struct {
-	Name     string // of its file, without the extension
+	Name     string // the file's name, without the extension
 	Title    string
 	About    string // what a script shows; "" for a lesson
 	IsLesson bool
@@ -62,8 +62,8 @@ func (r *Run) IsFaulty() bool {
 // errEnough ends a script early.
 var errEnough = errors.New("enough events")
 
-// play returns the run's history, up to a number of events. It skips texts, expectations and, if it can, the checker: they take much time
-// and do no events.
+// play plays the run until it has the given number of events, and returns its history. To save time, it skips
+// narration, questions and expectations, and runs without the safety checker if it can. None of these adds events.
 func (r *Run) play(events int) *history.History {
 	file := r.parse()
 	var newObserver func() core.Observer
@@ -87,7 +87,7 @@ func (r *Run) play(events int) *history.History {
 		switch c.Action.(type) {
 		case script.Say, script.Ask, script.Expect:
 		default:
-			runner.Do(c.Action) // A command may fail on purpose, and then it does no event.
+			runner.Do(c.Action) // Ignore errors: a command may fail on purpose, and then adds no event.
 		}
 	}
 	return h
