@@ -9,7 +9,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// At records the start of a function or a line. It returns true, so that it can stand in front of a condition.
+// At records the start of a function or a line. It always returns true, so that the traced copy can put it in front of
+// a condition with &&.
 //
 //go:noinline
 func At(site int) bool {
@@ -27,7 +28,7 @@ func Value[T any](site int, v T) T {
 	return v
 }
 
-// Values records the values of consecutive sites.
+// Values records the first value for site, the second for site+1, and so on.
 //
 //go:noinline
 func Values(site int, values ...any) {
@@ -50,8 +51,8 @@ func Values(site int, values ...any) {
 	}
 }
 
-// Leave records the results of a function, and its end. If the function has recovered a panic to pass it here, Leave records that
-// instead, and panics again with the same value.
+// Leave records a function's results and its return. The traced copy defers it and passes the result of recover. If
+// that is not nil, Leave records the panic instead, and panics again with the same value.
 //
 //go:noinline
 func Leave(recovered any, site int, results ...any) {
@@ -63,7 +64,8 @@ func Leave(recovered any, site int, results ...any) {
 	At(Returned)
 }
 
-// Sorted walks a map by key. Go allows any order, and this one makes the steps the same each time.
+// Sorted iterates over a map in key order. The traced copy uses it to range over maps, so that recordings are
+// repeatable.
 func Sorted[M ~map[K]V, K cmp.Ordered, V any](m M) iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
 		for _, k := range slices.Sorted(maps.Keys(m)) {

@@ -2,24 +2,25 @@ package probe
 
 import "go.etcd.io/raft/v3/raftpb"
 
-// StepsMax is the most steps that Record keeps. It is six times as much as the largest event of the lessons needs, and a browser
-// shows that many without a noticeable wait.
+// StepsMax is the maximum number of steps that Record keeps. It is six times what the largest event in the lessons
+// needs, and a browser can still show that many without a noticeable wait.
 const StepsMax = 100_000
 
-// Step is one visit of a site.
+// Step reports that a site was executed or evaluated.
 type Step struct {
 	Site    int             // the ID of a Site, or one of the constants below
-	Value   string          // of a condition ("true" or "false"), an operand, an argument, a result, a variable or a node
-	Message *raftpb.Message // set if the value is a message; it identifies the message, but its fields may have changed since
+	Value   string          // the value as text, such as "true" for a condition; "" for a function or a line
+	Message *raftpb.Message // set if the value is a message; its fields may have changed since the step
 }
 
 const (
 	Returned = -1 // the current function has ended; its results come before this step
 	OnNode   = -2 // the current function runs on the node whose ID is the step's value
-	Panicked = -3 // a panic has ended the current function; the step's value is that of the panic
+	Panicked = -3 // a panic has ended the current function; the step's value is the panic's value
 )
 
-// Recording is true while the hooks need values. The traced copy tests it, so that a replay doesn't pay for them.
+// Recording reports whether values are being recorded. The traced copy checks it first, so that an unrecorded replay
+// doesn't pay for collecting them.
 var Recording bool
 
 // onStep receives each step, unless it is nil.
@@ -40,17 +41,18 @@ func Record(do func()) (steps []Step, complete bool) {
 	return steps, complete
 }
 
-// Watch calls do, and calls see with the ID of each function and line that runs. It is much quicker than Record, and has no limit.
+// Watch calls do, and calls onSite with the ID of each function and line that runs. It is much quicker than Record, and
+// has no limit.
 func Watch(do func(), onSite func(site int)) {
 	onStep = func(s Step) { onSite(s.Site) }
 	defer func() { onStep = nil }()
 	do()
 }
 
-// onBool receives each value that is true or false, unless it is nil. Then no other value is recorded.
+// onBool, if set, receives each boolean value. While it is set, no values are passed to onStep.
 var onBool func(site int, holds bool)
 
-// WatchTruths is like Watch, and also calls decide with each value that is true or false, such as that of a condition. It is slower.
+// WatchTruths is like Watch, but slower. It also calls onResult with each boolean value, such as a condition's result.
 func WatchTruths(do func(), onSite func(site int), onResult func(site int, holds bool)) {
 	Recording, onBool = true, onResult
 	defer func() { Recording, onBool = false, nil }()

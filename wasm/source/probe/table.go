@@ -6,12 +6,12 @@ import (
 	"strings"
 )
 
-// Table holds the library's source, and the places in it at which the traced copy records something.
+// Table holds the library's source and its sites.
 type Table struct {
 	Version string // of the library, such as "v3.7.0"
 	Licence string // the text of the library's LICENSE
 	Files   []*File
-	Sites   []*Site // indexed by Site.ID; the first is nil
+	Sites   []*Site // index 0 is nil
 }
 
 // File is a file of the library, unchanged.
@@ -29,13 +29,13 @@ const (
 	Function  Kind = iota + 1 // a declared function or a literal; Name is "raftLog.maybeCommit", "stepLeader" or "raft.reset.func"
 	Statement                 // any statement without a kind of its own
 	Return                    // a return statement
-	Loop                      // a for statement; it runs again for each round of a range, and each time that a condition is tested
-	Case                      // a case that is taken or, in a switch without a value, tested
-	Condition                 // a part of a condition between && and ||; Name is the operator if its operands are recorded
-	Operand                   // a side of a comparison: the two sites after their Condition; Name is set if it is a constant
+	Loop                      // a for statement; recorded for each iteration of a range, or each test of a condition
+	Case                      // a case clause; recorded when taken or, in a switch without a tag, when tested
+	Condition                 // a condition, split at && and ||; Name is its operator if its operands are recorded
+	Operand                   // one side of a comparison; both follow their Condition; Name is set for a constant
 	Argument                  // a parameter of a function; Name is its name
 	Result                    // a result of a function; Name is its name, if it has one
-	Variable                  // something that a statement has assigned, or the value of a switch; Name is its text
+	Variable                  // the target of an assignment, or the tag of a switch; Name is its source text
 )
 
 // IsLine reports whether sites of this kind are statements or cases.
@@ -44,17 +44,18 @@ func (k Kind) IsLine() bool { return k >= Statement && k <= Case }
 // Site is a place in the library at which something is recorded.
 type Site struct {
 	Kind Kind
-	// From and To are offsets in the file's text. A function includes its comment. A statement with a body, and a case, end
-	// before the body.
+	// From and To are byte offsets in the file's text. A function's range includes its doc comment. The range of a
+	// case, or of a statement with a body, ends before the body.
 	From, To      int
-	Line, EndLine int    // counted from 1; Line of a function is that of the word func
+	Line, EndLine int    // counted from 1; a function's Line is that of its func keyword
 	Name          string `json:",omitempty"`
 	FileIndex     int    `json:",omitempty"`
 	ParentID      int    `json:",omitempty"`
 
 	ID   int   `json:"-"`
 	File *File `json:"-"`
-	// Parent is the function of a line, an argument or a result, and the line of anything else. It is nil for a declared function.
+	// Parent is the enclosing function for a line, an argument or a result, and the enclosing line for other sites. It
+	// is nil for a declared function.
 	Parent *Site `json:"-"`
 }
 
@@ -64,7 +65,7 @@ func (s *Site) Text() string { return s.File.Text[s.From:s.To] }
 // Place returns the site's file and line, as in "raft.go:1089".
 func (s *Site) Place() string { return s.File.Name + ":" + strconv.Itoa(s.Line) }
 
-// Declaration returns the declared function that the site is in, or is.
+// Declaration returns the declared function that contains the site, or the site itself if it is a declared function.
 func (s *Site) Declaration() *Site {
 	for s.Parent != nil {
 		s = s.Parent
