@@ -15,7 +15,7 @@ import (
 
 // main answers the messages of web/src/source-client.js for as long as the worker lives. worker/source.js has started it.
 func main() {
-	// Each step replays events on copies of the cluster, which makes much garbage.
+	// Showing an event replays it on copies of the cluster, which produces a lot of garbage.
 	debug.SetGCPercent(200)
 	say.Use(catalogue.Unpack(js.Global().Get("glassraftCatalogue").String()))
 	t := &tab{}
@@ -27,7 +27,8 @@ func main() {
 	select {}
 }
 
-// reply returns the answer to a message. After a fault, the page ends this worker and offers to start another.
+// reply returns the answer to a message. It reports a panic or an error as "fault", upon which the page terminates this
+// worker and offers to start another.
 func (t *tab) reply(message js.Value) (reply map[string]any) {
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -48,7 +49,7 @@ func (t *tab) reply(message js.Value) (reply map[string]any) {
 	return reply
 }
 
-// handle handles a message: a mirror.Update as JSON, or an array of a command and its argument.
+// handle processes a message, which is either a mirror.Update as JSON or an array of a command and its argument.
 func (t *tab) handle(message js.Value) (answer, error) {
 	if message.Type() != js.TypeString {
 		return t.do(mirror.Command{Name: message.Index(0).String(), Argument: message.Index(1).String()}), nil

@@ -21,10 +21,12 @@ type tab struct {
 type answer struct {
 	panel.Request
 	Patch []byte
-	Event int // the number of the event that the panel has been told to show; 0 if there is none, or the copy is behind
+	// Event is the number of the event that the page wants shown. It is 0 if there is none, or if the copy of the run
+	// is still catching up.
+	Event int
 }
 
-// update adds the page's new events, and shows what the page shows.
+// update adds the page's new events to the copy of the run, and shows the page's current event.
 func (t *tab) update(u mirror.Update) (answer, error) {
 	if err := t.run.Apply(u); err != nil {
 		return answer{}, err

@@ -9,7 +9,8 @@ import (
 	"glassraft/wasm/source/probe"
 )
 
-// Build returns the calls that the driver made, in order.
+// Build turns a recording into a call tree. It returns the roots, which are the driver's calls into the library, in
+// order.
 func Build(steps []probe.Step) []*Call {
 	b := builder{operands: map[int]string{}}
 	for _, step := range steps {
@@ -66,7 +67,8 @@ func (b *builder) add(step probe.Step) {
 	case probe.Variable:
 		c.lastLine().Values = append(c.lastLine().Values, value)
 	default:
-		// A loop is recorded when it starts, and again for its first round or the first test of its condition.
+		// A loop is recorded when it starts, and again for its first iteration or the first test of its condition.
+		// Merge these two steps into one Line.
 		if last := c.lastLine(); site.Kind != probe.Loop || last == nil || last.Site != site || len(last.Conditions) > 0 {
 			c.addLine(site)
 		}
@@ -94,8 +96,8 @@ func (c *Call) lastLine() *Line {
 	return c.Lines[len(c.Lines)-1]
 }
 
-// innerCondition returns the condition whose result the line's last call has returned, if the part consists of that call. Otherwise it
-// returns nil.
+// innerCondition returns the value for Condition.Inner. If part is just a call, such as !f(x), and f ended with a
+// statement such as "return a < b", the result is the condition a < b. Otherwise it is nil.
 func innerCondition(part *probe.Site, line *Line) *Condition {
 	if len(line.Calls) == 0 {
 		return nil

@@ -16,28 +16,29 @@ type Call struct {
 	Node     core.NodeID // the node on which it ran; 0 if the driver called a function that belongs to no node
 	// Arguments and Results hold the values that are short enough to record. Results is empty unless the call returned.
 	Arguments, Results []Value
-	Lines              []*Line // in the order in which they ran; a line in a loop is there once for each round
+	Lines              []*Line // in execution order; a line in a loop appears once per iteration
 	// Returned is false if a panic ended the call, or if the recorder reached its limit during it.
 	Returned bool
 	Panic    string // the value of the panic that ended the call, or ""
 }
 
-// Line is one run of a statement, or of a case.
+// Line is one execution of a statement or a case clause.
 type Line struct {
 	Site       *probe.Site
-	In         *Call
-	Conditions []Condition // the parts that were evaluated, in order
-	Values     []Value     // what it assigned, the variables of a loop's round, or the value of a switch
+	In         *Call       // the call in which the line ran
+	Conditions []Condition // the conditions that were evaluated, in order
+	Values     []Value     // the values that it assigned, a loop's variables, or a switch's tag
 	Calls      []*Call
 }
 
-// Condition is an evaluated part of a condition, between && and ||.
+// Condition is an evaluated condition. A compound one is split at && and ||, so a && b can yield two Conditions.
 type Condition struct {
 	Site  *probe.Site
 	Holds bool
 	// Left and Right are the operands of a comparison, whose operator is Site.Name. They are "" if they are not recorded.
 	Left, Right string
-	// Inner is set if the part is a call, perhaps negated, of a function that has returned a single condition. It is that condition.
+	// Inner is set if the condition is a call, perhaps negated, to a function that ended with a statement such as
+	// "return a < b". It is the condition in that return statement.
 	Inner *Condition
 }
 
@@ -45,7 +46,8 @@ type Condition struct {
 type Value struct {
 	Site *probe.Site
 	Text string
-	// Message is set if the value is a message. It identifies the message, whose fields may have changed since.
+	// Message is set if the value is a message. Use the pointer to identify the message; its fields may have changed
+	// since it was recorded.
 	Message *raftpb.Message
 }
 

@@ -10,22 +10,23 @@ import (
 	"glassraft/wasm/source/probe"
 )
 
-// ErrDiffers is returned if the run with the traced copy is not the run with the unmodified library.
+// ErrDiffers is returned if an event has a different outcome with the traced copy than with the unmodified library.
 var ErrDiffers = errors.New("the traced copy of etcd/raft behaved differently from the unmodified library")
 
-// Event is an event with all that the library did in it.
+// Event is an event together with a recording of what the library did in it.
 type Event struct {
 	ID      history.EventID
 	Event   core.Event
 	Effects core.Effects
-	// Before and After are the cluster around the event. They are copies, which the history doesn't change.
+	// Before and After are the cluster before and after the event. They are copies, so moving in the history doesn't
+	// affect them.
 	Before, After *core.Cluster
 	Calls         []*calls.Call // the driver's calls of the library, in order
 	Complete      bool          // false if the recorder reached probe.StepsMax, so that the last calls are missing
 }
 
-// Record records an event of a history, which it moves to the event's parent. want is the fingerprint after that event in the run
-// with the unmodified library.
+// Record replays and records an event. As a side effect, it moves h to the event's parent. want is the fingerprint that
+// the unmodified library produced after the event.
 func Record(h *history.History, id history.EventID, want core.Fingerprint) (*Event, error) {
 	if h.Event(id) == nil {
 		return nil, history.ErrNoSuchEvent

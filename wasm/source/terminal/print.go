@@ -21,15 +21,15 @@ import (
 type Request struct {
 	Run    []byte // as script.Save writes it
 	Events []Event
-	Small  bool // also print small helpers and look-ups
+	Small  bool // also print the minor calls that guide.Tree hides by default
 	Lines  bool // also print each line that ran in the printed calls
 }
 
-// Event is an event of the run, as the unmodified library did it.
+// Event selects an event of the run. Its fingerprint is the one that the unmodified library produced.
 type Event struct {
 	ID          history.EventID
 	Fingerprint core.Fingerprint
-	Heading     string // whole lines that say which event it is
+	Heading     string // printed above the event's calls; must end with a newline
 }
 
 // Print prints the events of a request. It returns replay.ErrDiffers if the traced copy behaves differently from what the request says.
@@ -90,7 +90,8 @@ func printEvent(b *strings.Builder, e *replay.Event, r Request) {
 	}
 }
 
-// printDecision prints a line's source, the parts of its condition, its values and its rules.
+// printDecision prints the deciding line (see guide.Decision) with its conditions, its values, and the rules of Figure
+// 2 that it implements.
 func printDecision(b *strings.Builder, line *calls.Line) {
 	site := line.Site
 	fmt.Fprintf(b, "\nThe line that decided, %s in %s\n", site.Place(), site.Declaration().Name)

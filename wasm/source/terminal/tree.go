@@ -12,7 +12,7 @@ import (
 
 const decides = "← decides"
 
-// printTree prints the driver's calls under the nodes on which they ran.
+// printTree prints the driver's calls, with a heading whenever the node changes.
 func printTree(b *strings.Builder, rows []*guide.Row, decision *calls.Line, lines bool) {
 	t := tree{b, decision, lines, widestPlace(rows)}
 	var node core.NodeID
@@ -27,7 +27,7 @@ func printTree(b *strings.Builder, rows []*guide.Row, decision *calls.Line, line
 	}
 }
 
-// widestPlace returns the width that the places of these calls, and of all their lines, need.
+// widestPlace returns the width of the file:line column for these rows, their lines and their descendants.
 func widestPlace(rows []*guide.Row) (width int) {
 	for _, row := range rows {
 		f := row.Call.Function
