@@ -1,8 +1,8 @@
 // Command source shows the lines of etcd/raft that ran in an event. It is the only program that is built with the
 // traced copy of the library.
 //
-// In a browser, it runs in a Web Worker, keeps a copy of the page's run, and draws the Source tab. Natively,
-// glassraft play -source builds and runs it to print the same calls.
+// In a browser, it runs in a Web Worker that stays alive as long as the page does. It keeps a copy of the page's run,
+// and draws the Source tab. Natively, glassraft play -source builds and runs it to print the same calls.
 //
 // The work is divided among these packages:
 //

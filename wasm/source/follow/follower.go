@@ -102,7 +102,7 @@ func (f *Follower) Journey(e *replay.Event, index, limit int) *Journey {
 	if m.Role == Created {
 		window = 0
 	}
-	// Replay from further and further back, until the journey's first stop is found.
+	// Replay from further and further back, until the journey's first stop is found or the window reaches the limit.
 	for ; ; window *= 4 {
 		from := max(depth-window, 1)
 		s, c := newSenderWatcher(m.From), f.clusterAt(from-1)

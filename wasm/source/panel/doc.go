@@ -18,14 +18,17 @@
 // draws them, and card.go explains the current line.
 //
 // The message bar (message.go), the Ready (ready.go) and browsing (browse.go) each have a field in Model, a table of
-// commands, and functions that draw.go calls. They change the position with goToLine or goToSite. To go to a line in
-// another event, they call await and return a [Request]. They detect a new event by comparing the pointer Model.event.
+// commands, and functions that draw.go calls. Such a component finds the recorded event in Model.event and the current
+// line in Model.at, and can change the position with goToLine or goToSite. To go to a line in another event, it calls
+// await and returns a [Request]. If it caches anything about an event, it also stores the pointer Model.event, which
+// changes with the event.
 //
 // # Terms
 //
 //	site           an instrumented piece of the library, such as a function, a statement or a condition (probe.Site)
 //	line           a statement or a case clause (a site), or one execution of it (calls.Line)
-//	part           of a condition: an operand of && or ||; of a Ready: write, send, apply or advance
+//	part           of a condition: an operand of && or ||, or the whole condition if it has neither operator;
+//	               of a Ready: write, send, apply or advance
 //	deciding line  the line that best explains the event's outcome (see guide.Decision)
 //	small call     a call to a minor helper, which the tree hides by default (see guide.Tree)
 //	intervention   a note about something Glassraft does that the source doesn't explain (see guide.Intervention)

@@ -20,7 +20,7 @@ type listingState struct {
 	whole          bool  // the whole file is shown, and not only the function
 	unfolded       []int // the first lines of the folds that the user has opened in the current call
 	focusRequests  int   // incremented to give the listing the focus
-	revealRequests int   // incremented to scroll the page to the listing, which is below the tree on a phone
+	revealRequests int   // incremented to scroll the page to the listing, which is the lower column on a phone
 	texts          map[*probe.File]*fileText
 }
 
@@ -146,7 +146,7 @@ func (m *Model) isListed(site *probe.Site, listed []listedRow) bool {
 // lineRun is the execution of a line whose values the listing shows.
 type lineRun struct {
 	line          *calls.Line
-	number, count int // line is execution 2 of 5 in the call, for example; counted from 1
+	number, count int // number says which execution it is, from 1; count is the total in the call
 }
 
 // nearestRuns picks one execution of each line in the current call. For a line in a loop, it picks the latest execution

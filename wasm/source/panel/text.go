@@ -118,7 +118,8 @@ func lastLine(site *probe.Site) int {
 	if site.Kind == probe.Function {
 		return site.Line
 	}
-	// In the table, a function literal comes after the statement that contains it and that statement's conditions.
+	// In probe.Table.Sites, a function literal comes after the statement that contains it and after that statement's
+	// conditions.
 	for _, s := range probe.Library().Sites[site.ID+1:] {
 		if s.Parent != site {
 			break

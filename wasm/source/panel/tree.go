@@ -33,7 +33,7 @@ type treeState struct {
 type treeItem struct {
 	*guide.Row
 	parent                   *treeItem
-	level, posInSet, setSize int // counted from 1, as in ARIA; size is the number of rows with the same parent
+	level, posInSet, setSize int // counted from 1, as in ARIA; setSize counts the rows with the same parent
 	hasChildren              bool
 }
 

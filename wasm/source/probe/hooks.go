@@ -65,7 +65,7 @@ func Leave(recovered any, site int, results ...any) {
 }
 
 // Sorted iterates over a map in key order. The traced copy uses it to range over maps, so that recordings are
-// repeatable.
+// repeatable. That is a legal execution of the library, because Go allows any order.
 func Sorted[M ~map[K]V, K cmp.Ordered, V any](m M) iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
 		for _, k := range slices.Sorted(maps.Keys(m)) {

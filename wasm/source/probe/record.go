@@ -10,7 +10,7 @@ const StepsMax = 100_000
 type Step struct {
 	Site    int             // the ID of a Site, or one of the constants below
 	Value   string          // the value as text, such as "true" for a condition; "" for a function or a line
-	Message *raftpb.Message // set if the value is a message; its fields may have changed since the step
+	Message *raftpb.Message // identifies the value if it is a message; its fields may have changed since the step
 }
 
 const (

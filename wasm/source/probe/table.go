@@ -11,7 +11,7 @@ type Table struct {
 	Version string // of the library, such as "v3.7.0"
 	Licence string // the text of the library's LICENSE
 	Files   []*File
-	Sites   []*Site // index 0 is nil
+	Sites   []*Site // indexed by Site.ID; index 0 is nil
 }
 
 // File is a file of the library, unchanged.
@@ -32,7 +32,7 @@ const (
 	Loop                      // a for statement; recorded for each iteration of a range, or each test of a condition
 	Case                      // a case clause; recorded when taken or, in a switch without a tag, when tested
 	Condition                 // a condition, split at && and ||; Name is its operator if its operands are recorded
-	Operand                   // one side of a comparison; both follow their Condition; Name is set for a constant
+	Operand                   // a side of a comparison, with its Condition's ID plus 1 or 2; Name is set for a constant
 	Argument                  // a parameter of a function; Name is its name
 	Result                    // a result of a function; Name is its name, if it has one
 	Variable                  // the target of an assignment, or the tag of a switch; Name is its source text

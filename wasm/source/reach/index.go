@@ -120,7 +120,8 @@ func (x *Index) watchBranch(run *Run, h *history.History, end history.EventID) {
 			}
 		}
 		if recordLine := func(site int) { record(site, true) }; h.Silent(id) {
-			probe.Watch(do, recordLine) // Idle ticks are most of a run, so save time by ignoring their conditions.
+			// Idle ticks are most of a run and decide nothing, so save time by ignoring their conditions.
+			probe.Watch(do, recordLine)
 		} else {
 			probe.WatchTruths(do, recordLine, record)
 		}

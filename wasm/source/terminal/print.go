@@ -90,8 +90,8 @@ func printEvent(b *strings.Builder, e *replay.Event, r Request) {
 	}
 }
 
-// printDecision prints the deciding line (see guide.Decision) with its conditions, its values, and the rules of Figure
-// 2 that it implements.
+// printDecision prints the deciding line (see guide.Decision) with its conditions, its values, and the rules of
+// Figure 2 that it implements.
 func printDecision(b *strings.Builder, line *calls.Line) {
 	site := line.Site
 	fmt.Fprintf(b, "\nThe line that decided, %s in %s\n", site.Place(), site.Declaration().Name)
