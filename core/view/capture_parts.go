@@ -6,7 +6,7 @@ import (
 )
 
 func init() {
-	hooks.RefreshFrame = func(f, c any, parts hooks.Parts) { f.(*Frame).refresh(c.(*core.Cluster), parts) }
+	hooks.RefreshFrame = func(f any, c *core.Cluster, parts hooks.Parts) { f.(*Frame).refresh(c, parts) }
 }
 
 // refresh updates some parts of the frame in place; see hooks.RefreshFrame.

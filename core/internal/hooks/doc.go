@@ -1,8 +1,9 @@
-// Package hooks lets the packages of the engine call what the others among them do not export, because their exports are
-// promised to users. The package that owns a function sets its variable in init, and nothing changes it afterwards. The functions
-// about a node read it through raftstate.AccessorOf, which package core sets in the same way.
+// Package hooks lets the packages of the engine call each other's unexported functions. Exporting those would make them
+// part of the stable API. The package that owns a function assigns it to a variable here in its init function, and nothing
+// changes the variable afterwards. The functions that take a node read it through raftstate.AccessorOf, which package
+// core sets in the same way.
 //
-// This package cannot import those that import it, so their types appear here as any.
+// Packages check, history, recovery and view import this package, so it can't import them. Their types appear here as any.
 //
 //	atOnce, afterWrite, reads := hooks.Unsent(node)
 package hooks
