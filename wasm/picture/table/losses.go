@@ -62,10 +62,10 @@ func TermAt(log *view.Log, index core.Index) core.Term {
 
 // losses holds the recent losses up to a frame.
 type losses struct {
-	frame *view.Frame
-	place history.EventID
-	since int
-	list  []nodeLoss // the oldest first; copied on write, because a rollback may restore a model that shares it
+	frame   *view.Frame
+	eventID history.EventID
+	since   int
+	list    []nodeLoss // the oldest first; copied on write, because a rollback may restore a model that shares it
 }
 
 type nodeLoss struct {
@@ -112,15 +112,15 @@ func (m *Model) findLosses(scope Scope) (changed bool, err error) {
 	if scope.Need == nil {
 		since = m.eventsBeforeStoryItem()
 	}
-	if told := run.Description(); told != nil {
-		since = min(since, h.Depth(told.Since)-1)
+	if description := run.Description(); description != nil {
+		since = min(since, h.Depth(description.Since)-1)
 	}
 	since = max(since, run.Frame.Event-lossEventsMax)
 	if old.frame == run.Frame && old.since == since {
 		return false, nil
 	}
-	now := losses{frame: run.Frame, place: h.At(), since: since}
-	if old.frame != nil && old.since <= since && m.followsOn(old) {
+	now := losses{frame: run.Frame, eventID: h.At(), since: since}
+	if old.frame != nil && old.since <= since && m.continuesFrom(old) {
 		now.list = slices.DeleteFunc(slices.Clone(old.list), func(l nodeLoss) bool { return l.event <= since })
 		if since < run.Frame.Event {
 			now.add(old.frame, run.Frame)
@@ -132,18 +132,18 @@ func (m *Model) findLosses(scope Scope) (changed bool, err error) {
 	return len(old.list)+len(now.list) > 0, err
 }
 
-// followsOn reports whether the current frame comes right after the frame of old. While the run plays, a few events may lie
+// continuesFrom reports whether the current frame comes right after the frame of old. While the run plays, a few events may lie
 // between them.
-func (m *Model) followsOn(old losses) bool {
+func (m *Model) continuesFrom(old losses) bool {
 	h, distance := m.session.History(), m.session.Frame.Event-old.frame.Event
 	if distance < 0 || distance > 1 && !m.session.IsRunning() {
 		return false
 	}
-	place := h.At()
+	id := h.At()
 	for range distance {
-		place = h.Parent(place)
+		id = h.Parent(id)
 	}
-	return place == old.place
+	return id == old.eventID
 }
 
 // eventsBeforeStoryItem returns the number of events before the last but one event of the story. A loss often comes shortly before
@@ -193,7 +193,7 @@ func (l *losses) replay(h *history.History) error {
 		overwrites[i+1] = mayBeOverwriting(&l.frame.Nodes[i])
 	}
 	var events []history.EventID
-	for id := l.place; h.Depth(id) > l.since; id = h.Parent(id) {
+	for id := l.eventID; h.Depth(id) > l.since; id = h.Parent(id) {
 		mark := h.Mark(id)
 		overwrites[mark.Node] = overwrites[mark.Node] || mark.Milestones.Has(history.LogOverwritten)
 		mayOverwrite := mark.MsgType == raftpb.MsgSnap || mark.MsgType == raftpb.MsgApp && overwrites[mark.Node]
@@ -208,5 +208,5 @@ func (l *losses) replay(h *history.History) error {
 		}
 		l.add(before, view.CaptureAfter(before, h.Cluster()))
 	}
-	return h.Seek(l.place)
+	return h.Seek(l.eventID)
 }

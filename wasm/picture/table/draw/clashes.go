@@ -15,8 +15,8 @@ func (r *row) drawClash(c *canvas) {
 	if clash.Index == 0 && !clash.State {
 		return
 	}
-	key, top := r.key+".clash", c.Top+float64(r.place)*c.Pitch
-	c.AddGroup(key, [4]any{clash, top, r.absorbed, c.columnsStamp}, func() {
+	key, top := r.key+".clash", c.Top+float64(r.position)*c.Pitch
+	c.AddGroup(key, [4]any{clash, top, r.hiddenUpTo, c.columnsStamp}, func() {
 		c.Add(ui.RootLogMarks, key, "svg:g", "data-testid", key)
 		frame := func(part string, label say.Text, left, right float64) {
 			group := c.cell(key, key+part, "img", label)

@@ -49,9 +49,9 @@ func (c *canvas) hardStateBox(onDisk bool) stage.Box {
 	return c.entryBox(table.Placed{Left: c.LineNameWidth, Right: c.StateLeft() - 3}, onDisk)
 }
 
-// hardStatePlaces returns where the term, the vote and the commit index begin, from the middle of their box's left edge. It returns nil
+// hardStateOffsets returns where the term, the vote and the commit index begin, from the middle of their box's left edge. It returns nil
 // if there is room only for their numbers.
-func (c *canvas) hardStatePlaces() []stage.Pixel {
+func (c *canvas) hardStateOffsets() []stage.Pixel {
 	const lineHeight = 13
 	half := min(8.5, c.EntryHeight/4)
 	hasShortIndexes := c.grid[len(c.grid)-1].Last < 100
@@ -70,7 +70,7 @@ func (c *canvas) drawHardState(key string, onDisk bool, is view.HardState, was t
 	if is.Vote == 0 && was.Vote != 0 && was.Term >= is.Term {
 		vote, voteClass = was.Vote, "struck soft"
 	}
-	box, places := c.hardStateBox(onDisk), c.hardStatePlaces()
+	box, places := c.hardStateBox(onDisk), c.hardStateOffsets()
 	texts := []say.Text{ui.TermText(is.Term), voteText(vote), say.Fill("commit {index}", is.Commit)}
 	if places == nil {
 		width := box.Right - box.Left

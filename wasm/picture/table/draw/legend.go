@@ -23,8 +23,8 @@ func (c *canvas) drawLegend(unsaved bool) {
 		return
 	}
 	var leader, colour string
-	if c.knower != nil {
-		leader, colour = c.knower.Name, ui.TermClass(c.knower.Term)
+	if c.progressLeader != nil {
+		leader, colour = c.progressLeader.Name, ui.TermClass(c.progressLeader.Term)
 	}
 	c.AddGroup(legendKey, [4]any{c.Layout, unsaved, leader, colour}, func() {
 		c.Add(ui.RootLogMarks, legendKey, "svg:g", "class", "legend", "aria-hidden", "true")

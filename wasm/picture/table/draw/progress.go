@@ -21,11 +21,11 @@ func (c *canvas) chooseProgress() {
 	if !c.Progress {
 		return
 	}
-	if told := m.Cards.Description(); told != nil && !m.Session.IsPlayingFast() && m.Session.IsDescriptionCurrent() {
-		c.progress = told.Progress
+	if description := m.Cards.Description(); description != nil && !m.Session.IsPlayingFast() && m.Session.IsDescriptionCurrent() {
+		c.progress = description.Progress
 	} else if m.Table.ShowsProgress() && c.leader != nil {
 		c.progress = m.Cards.StepProgress()
-		c.progress.Leader, c.numbersAll = cmp.Or(c.progress.Leader, c.leader.ID), true
+		c.progress.Leader, c.labelsAllMarks = cmp.Or(c.progress.Leader, c.leader.ID), true
 	}
 	if n, has := m.Panels.SelectedNode(); has && len(n.Progress) > 0 && n.ID != c.progress.Leader {
 		c.progress = narration.Progress{Leader: n.ID}
@@ -33,8 +33,8 @@ func (c *canvas) chooseProgress() {
 	if n, has := m.Session.Frame.Node(c.progress.Leader); has && len(n.Progress) > 1 {
 		state := narration.ProgressOf(n, c.progress.Follower).State
 		isRepairing := state == "StateProbe" || state == "StateSnapshot"
-		if isRepairing || c.numbersAll || !c.Narrow {
-			c.knower = n
+		if isRepairing || c.labelsAllMarks || !c.Narrow {
+			c.progressLeader = n
 		}
 	}
 }
@@ -49,21 +49,21 @@ type progressMark struct {
 
 // progressMark returns the row's mark, or false if it has none.
 func (r *row) progressMark(c *canvas) (progressMark, bool) {
-	if c.knower == nil {
+	if c.progressLeader == nil {
 		return progressMark{}, false
 	}
-	known, isSubject := narration.ProgressOf(c.knower, r.node.ID), c.progress.Follower == r.node.ID
+	known, isSubject := narration.ProgressOf(c.progressLeader, r.node.ID), c.progress.Follower == r.node.ID
 	p := progressMark{
 		match:          known.Match,
 		next:           known.Next,
 		inFlight:       known.Next > known.Match+1 && known.State == "StateReplicate",
 		awaitsSnapshot: known.State == "StateSnapshot",
-		numbered:       (isSubject && !r.hasLostBlockBelow() || c.numbersAll) && r.hasRoomForNumbers(c),
-		faded:          c.progress.Follower != 0 && !isSubject && !c.numbersAll,
+		numbered:       (isSubject && !r.hasLostBlockBelow() || c.labelsAllMarks) && r.hasRoomForNumbers(c),
+		faded:          c.progress.Follower != 0 && !isSubject && !c.labelsAllMarks,
 	}
 	if isSubject {
 		p.nextWas = c.progress.NextWas
-	} else if before, has := c.model.Session.Before.Node(c.knower.ID); has && c.model.Cards.Description() == nil {
+	} else if before, has := c.model.Session.Before.Node(c.progressLeader.ID); has && c.model.Cards.Description() == nil {
 		p.nextWas = narration.ProgressOf(before, r.node.ID).Next
 	}
 	if p.nextWas <= p.next {
@@ -75,8 +75,8 @@ func (r *row) progressMark(c *canvas) (progressMark, bool) {
 // hasRoomForNumbers reports whether there is a line below the row, and neither a wall nor the next row's lid takes it.
 func (r *row) hasRoomForNumbers(c *canvas) bool {
 	room := c.Pitch - c.RowHeight() - c.TagRoom()
-	if r.place+1 < len(c.plan.Order) && c.LidRoom {
-		if log := &c.model.Session.Frame.Nodes[c.plan.Order[r.place+1]-1].Log; log.Snapshot.ID.Index > log.Compacted.Index {
+	if r.position+1 < len(c.plan.Order) && c.LidRoom {
+		if log := &c.model.Session.Frame.Nodes[c.plan.Order[r.position+1]-1].Log; log.Snapshot.ID.Index > log.Compacted.Index {
 			room -= table.LidHeight - c.Rim
 		}
 	}
@@ -96,15 +96,15 @@ func (r *row) drawProgress(c *canvas) {
 		return
 	}
 	key, s := "log.progress."+r.node.ID.String(), c.beginStamp()
-	s.AddNumbers(uint64(p.match), uint64(p.next), uint64(p.nextWas), uint64(c.knower.ID), uint64(c.knower.Term), uint64(r.place))
+	s.AddNumbers(uint64(p.match), uint64(p.next), uint64(p.nextWas), uint64(c.progressLeader.ID), uint64(c.progressLeader.Term), uint64(r.position))
 	s.AddNumbers(uint64(c.rightEdge()))
 	s.AddBools(p.inFlight, p.awaitsSnapshot, p.numbered, p.faded)
 	r.stampLostBlocks(s)
 	c.AddGroupWithTextStamp(key, func() {
 		facts := ui.Commas(matchText(p.match), nextText(p.next), ui.When(p.nextWas > 0, nextWasText(p.nextWas)))
-		about := say.Fill("{leader} knows about {follower}: {facts}", c.knower.ID, r.node.ID, facts)
-		c.cell(ui.RootLogMarks, key, "img", about, "class", "known "+ui.TermClass(c.knower.Term)+ui.When(p.faded, " faded"),
-			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.place)*c.Pitch + c.RowHeight() + c.TagRoom()}), "data-testid", key)
+		about := say.Fill("{leader} knows about {follower}: {facts}", c.progressLeader.ID, r.node.ID, facts)
+		c.cell(ui.RootLogMarks, key, "img", about, "class", "known "+ui.TermClass(c.progressLeader.Term)+ui.When(p.faded, " faded"),
+			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.position)*c.Pitch + c.RowHeight() + c.TagRoom()}), "data-testid", key)
 		y := min(5, (c.Pitch-c.RowHeight())/2)
 		if r.hasLostBlockBelow() {
 			y = -2
@@ -117,7 +117,7 @@ func (r *row) drawProgress(c *canvas) {
 			c.drawMatch(key, c.grid[0].Left, match)
 		}
 		if p.nextWas > 0 {
-			c.drawHop(key, stage.Pixel{X: c.grid.Middle(p.nextWas), Y: y}, next)
+			c.drawStepBack(key, stage.Pixel{X: c.grid.Middle(p.nextWas), Y: y}, next)
 		}
 		c.drawCaret(key, key+".next", next, "")
 		if p.numbered {
@@ -135,8 +135,8 @@ func (c *canvas) drawCaret(parent, key string, at stage.Pixel, class string) {
 	c.Add(parent, key, "svg:path", "d", "M0 -3l4 7h-8z", "transform", ui.MoveTo(at), "class", "caret "+class)
 }
 
-// drawHop draws an empty caret where Next was, and an arc to where it is.
-func (c *canvas) drawHop(parent string, from, to stage.Pixel) {
+// drawStepBack draws an empty caret where Next was, and an arc to where it is.
+func (c *canvas) drawStepBack(parent string, from, to stage.Pixel) {
 	const clearance = 7
 	c.drawCaret(parent, parent+".was", from, "former")
 	if length := from.X - to.X - 2*clearance; length > clearance {

@@ -72,12 +72,12 @@ func (r *row) drawTags(c *canvas) {
 		}
 		key, room := cell+ui.Either(w.Kind.IsOnDisk(), ".disk", ".machine"), below
 		if c.TagWidth > 0 {
-			room = r.roomOfTag(c, w)
+			room = r.tagSpace(c, w)
 		}
 		indexes := rangeText(table.Column{First: w.First, Last: w.Last})
 		words := tagWords(w, say.Fill("index {index}", indexes))
 		c.cell(cell, key, "img", ui.Commas(words, tagNote(w)), "class", "work"+ui.When(w.IsPending, " pending"), "data-testid", key)
-		if box := r.placeOfWork(c, w); box.Right > box.Left {
+		if box := r.workBox(c, w); box.Right > box.Left {
 			c.RoundedBox(key, key+".ring", "frame", box.Grown(1.5), min(8, c.EntryHeight/3, (box.Right-box.Left)/3))
 		}
 		words = cmp.Or(c.firstThatFits(room.Right-room.Left-2*table.EntryInset, words), tagWords(w, indexes))
@@ -85,17 +85,17 @@ func (r *row) drawTags(c *canvas) {
 	}
 }
 
-// roomOfTag returns the end of a line. A tag about the term or the vote stands right beside them, unless a snapshot does.
-func (r *row) roomOfTag(c *canvas, w *stop.Work) stage.Box {
+// tagSpace returns the end of a line. A tag about the term or the vote stands right beside them, unless a snapshot does.
+func (r *row) tagSpace(c *canvas, w *stop.Work) stage.Box {
 	room := table.Placed{Left: c.grid[len(c.grid)-1].Right + 8, Right: c.Width - 2}
-	if w.Kind.IsHardState() && r.saved.Snapshot.ID.Index == 0 {
+	if w.Kind.IsHardState() && r.savedLog.Snapshot.ID.Index == 0 {
 		room = table.Placed{Left: c.StateLeft() + 3, Right: c.ColumnsLeft()}
 	}
 	return c.entryBox(room, w.Kind.IsOnDisk())
 }
 
-// placeOfWork returns the part of the row that some work is about, or an empty box if it has none.
-func (r *row) placeOfWork(c *canvas, w *stop.Work) stage.Box {
+// workBox returns the part of the row that some work is about, or an empty box if it has none.
+func (r *row) workBox(c *canvas, w *stop.Work) stage.Box {
 	box := r.stateBox(c, w.Kind.IsOnDisk())
 	switch {
 	case w.Kind.IsHardState():
@@ -105,9 +105,9 @@ func (r *row) placeOfWork(c *canvas, w *stop.Work) stage.Box {
 	case w.Kind == stop.DeletedEntries: // They hang below the row.
 		return stage.Box{}
 	case w.Kind == stop.ReadAtRestart:
-		box.Left, box.Right = c.LineNameWidth, c.grid.Right(r.saved.Last().Index)
+		box.Left, box.Right = c.LineNameWidth, c.grid.Right(r.savedLog.Last().Index)
 	case w.Kind.HasEntries():
-		box.Left, box.Right = c.grid.Left(max(w.First, r.saved.Compacted.Index+1)), c.grid.Right(w.Last)
+		box.Left, box.Right = c.grid.Left(max(w.First, r.savedLog.Compacted.Index+1)), c.grid.Right(w.Last)
 	}
 	return box
 }
