@@ -66,7 +66,7 @@ func (t *View) Forks() []Fork {
 // branch describes the branch that begins with an event.
 func (t *View) branch(to history.EventID) Branch {
 	b := Branch{End: t.run.End(to)}
-	first, telling := history.Start, history.Start
+	first, notable := history.Start, history.Start
 	for id, before := b.End, t.run.Parent(to); id != before; id = t.run.Parent(id) {
 		b.Events++
 		if t.run.Silent(id) {
@@ -74,11 +74,11 @@ func (t *View) branch(to history.EventID) Branch {
 		}
 		first = id
 		if isNotable(t.run.Mark(id)) {
-			telling = id
+			notable = id
 		}
 	}
-	if telling != history.Start {
-		first = telling
+	if notable != history.Start {
+		first = notable
 	}
 	b.Event, b.Mark = t.run.Event(first), t.run.Mark(first)
 	return b

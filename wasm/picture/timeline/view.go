@@ -60,9 +60,9 @@ func (t *View) IndexAt(at float64) int {
 func (t *View) ChooseAxis() {
 	line := t.line()
 	end := len(line)
-	atOnce := sort.Search(end, func(i int) bool { return t.run.Time(line[i]) > 0 })
+	atTimeZero := sort.Search(end, func(i int) bool { return t.run.Time(line[i]) > 0 })
 	const few = 20
-	byEvent := end > 1 && atOnce > end/2 && (atOnce == end || atOnce > few)
+	byEvent := end > 1 && atTimeZero > end/2 && (atTimeZero == end || atTimeZero > few)
 	if !t.isAxisFixed {
 		t.ByEvent = byEvent
 	}

@@ -22,7 +22,7 @@ func OtherRun(b *ui.Builder, m *app.Model) {
 	}
 	f := &forks[len(forks)-1]
 	name, branch := forkOutcome(m, f), strconv.Itoa(int(f.To))
-	own := ownBeginning(m, f)
+	own := describeCurrentBranch(m, f)
 	b.AddGroup("runs", [3]string{own, name, branch}, func() {
 		runs := b.Add(ui.RootCluster, "runs", "span", "class", "other-run")
 		b.Text(runs, "runs.own", "span", own, "data-testid", "this-run")
@@ -31,8 +31,8 @@ func OtherRun(b *ui.Builder, m *app.Model) {
 	})
 }
 
-// ownBeginning returns a line about the current branch's first story item after a fork. It returns "" until that has happened.
-func ownBeginning(m *app.Model, f *timeline.Fork) say.Text {
+// describeCurrentBranch returns a line about the current branch's first story item after a fork. It returns "" until that has happened.
+func describeCurrentBranch(m *app.Model, f *timeline.Fork) say.Text {
 	s := m.Session.Story()
 	first := s.CountUpTo(f.Index)
 	if first >= s.CountUpTo(m.Session.Frame.Event) {
