@@ -9,7 +9,8 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawClash frames the entry and the state machine of a row that have broken a guarantee. A missing entry gets an empty frame.
+// drawClash outlines the row's entry and state machine if they show a safety violation. A missing entry gets an empty
+// outline.
 func (r *row) drawClash(c *canvas) {
 	clash := ui.ClashesOf(c.Builder, c.model)[r.node.ID]
 	if clash.Index == 0 && !clash.State {
@@ -33,7 +34,7 @@ func (r *row) drawClash(c *canvas) {
 	})
 }
 
-// clashingIndexes returns the indexes at which a guarantee is broken.
+// clashingIndexes returns the indexes at which a safety property is violated.
 func (c *canvas) clashingIndexes() (indexes []core.Index) {
 	for _, clash := range ui.ClashesOf(c.Builder, c.model) {
 		if clash.Index > 0 && !slices.Contains(indexes, clash.Index) {

@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawHardStates draws the beginning of both lines in the view Storage: the line's name, the term, the vote and the commit index.
+// drawHardStates draws the start of the memory and disk lines in the Storage view: each line's name and HardState.
 func (r *row) drawHardStates(c *canvas, key string) {
 	n := r.node
 	c.drawStorageName(key, key+".memory", false, "memory", ui.When(!n.Up, "lost"))
@@ -29,7 +29,8 @@ func (r *row) diskCondition() say.Text {
 	return ui.When(r.node.DiskHangs || r.node.DiskSpeed != 0, r.node.DiskText())
 }
 
-// drawStorageName draws the name of a line, and its condition, which takes the name's place if there isn't room for both.
+// drawStorageName draws a line's name and its condition, such as "lost" or "hangs". If only one fits, it draws the
+// condition.
 func (c *canvas) drawStorageName(parent, key string, onDisk bool, name, condition say.Text) {
 	const iconWidth = 19
 	box := c.entryBox(table.Placed{Right: c.LineNameWidth}, onDisk)
@@ -49,8 +50,8 @@ func (c *canvas) hardStateBox(onDisk bool) stage.Box {
 	return c.entryBox(table.Placed{Left: c.LineNameWidth, Right: c.StateLeft() - 3}, onDisk)
 }
 
-// hardStateOffsets returns where the term, the vote and the commit index begin, from the middle of their box's left edge. It returns nil
-// if there is room only for their numbers.
+// hardStateOffsets returns the positions of the term, the vote and the commit index, relative to the middle of their
+// box's left edge. It returns nil if there is room only for their values, without labels.
 func (c *canvas) hardStateOffsets() []stage.Pixel {
 	const lineHeight = 13
 	half := min(8.5, c.EntryHeight/4)

@@ -13,11 +13,12 @@ import (
 const (
 	legendKey   = "log.legend"
 	sampleWidth = 18
-	sampleGap   = 5  // between a sample and its words
+	sampleGap   = 5  // between a sample and its label
 	legendGap   = 12 // between two items
 )
 
-// drawLegend explains the looks of the entries, and the marks of Match and Next. Screen readers get those from their names.
+// drawLegend explains the styles of the entries, and the marks for Match and Next. It is hidden from screen readers,
+// because each element's accessible name has the same information.
 func (c *canvas) drawLegend(unsaved bool) {
 	if !c.Legend {
 		return
@@ -36,7 +37,7 @@ func (c *canvas) drawLegend(unsaved bool) {
 	})
 }
 
-// drawProgressLegend draws its items from the right edge back, and returns where they begin.
+// drawProgressLegend draws the items for Match and Next from right to left, and returns their left edge.
 func (c *canvas) drawProgressLegend(leader, colour string, middle float64) (x float64) {
 	key := c.Add(legendKey, legendKey+".known", "svg:g", "class", "known "+colour)
 	x = c.Width
@@ -57,7 +58,8 @@ func (c *canvas) drawProgressLegend(leader, colour string, middle float64) (x fl
 	return x
 }
 
-// roomForApplied returns the width that the legend keeps for its first three items while presenting, and otherwise 0.
+// roomForApplied returns the width to reserve for the items "stored", "committed" and "applied". It is 0 unless state
+// machines are shown on a projector.
 func (c *canvas) roomForApplied() float64 {
 	if !c.model.Appearance.Presenting || c.StateWidth == 0 {
 		return 0
@@ -65,7 +67,7 @@ func (c *canvas) roomForApplied() float64 {
 	return 1 + 3*(sampleWidth+sampleGap) + 2*legendGap + smallWidth("stored") + smallWidth("committed") + smallWidth("applied")
 }
 
-// drawEntryLegend draws as many items as end before right.
+// drawEntryLegend draws the items for the entries' styles. It omits those that would end after the x coordinate right.
 func (c *canvas) drawEntryLegend(unsaved bool, right, middle float64) {
 	type item struct {
 		words say.Text
@@ -79,13 +81,13 @@ func (c *canvas) drawEntryLegend(unsaved bool, right, middle float64) {
 		items = append(items, item{"not on disk", "unsaved"})
 	}
 	x := 1.0
-	if c.Storage { // The captions of the bands have the left of the line.
+	if c.Storage { // Align right, because the bands' captions use the left part of this line.
 		x, items = right, append(items, item{"snapshot", "slab"})
 		for _, it := range items {
 			x -= sampleWidth + sampleGap + smallWidth(it.words) + legendGap
 		}
 	}
-	if c.roomForApplied() > right { // The other two are easier to guess.
+	if c.roomForApplied() > right { // Not all three fit. Put "applied" first, because it is the hardest to guess.
 		slices.Reverse(items[:3])
 	}
 	for i, it := range items {

@@ -14,8 +14,9 @@ import (
 
 // This file draws what a leader knows about each follower: a line up to Match, and a caret at Next.
 
-// chooseProgress chooses the leader whose knowledge is shown: the selected one, the stop's, or that of a lesson about it. Unless a
-// lesson asks, a phone shows it only while a log is repaired or a snapshot is sent.
+// chooseProgress chooses the leader whose Match and Next are shown: the selected leader, or else the one that the stop
+// or the lesson's step is about. Unless a lesson asks for them, a phone shows them only while the leader is probing the
+// follower in question or sending it a snapshot.
 func (c *canvas) chooseProgress() {
 	m := c.model
 	if !c.Progress {
@@ -39,11 +40,11 @@ func (c *canvas) chooseProgress() {
 	}
 }
 
-// progressMark is what a leader knows about one follower, as its row shows it.
+// progressMark holds what a leader knows about one follower. nextWas is Next before the leader decreased it, or 0.
 type progressMark struct {
 	match, next, nextWas core.Index
 	inFlight             bool // the entries between Match and Next are sent, but not acknowledged
-	awaitsSnapshot       bool // the leader sends no entries until it has heard of its snapshot
+	awaitsSnapshot       bool // the leader has sent a snapshot, and sends no entries until it learns the outcome
 	numbered, faded      bool
 }
 
@@ -72,7 +73,7 @@ func (r *row) progressMark(c *canvas) (progressMark, bool) {
 	return p, known.Node != 0
 }
 
-// hasRoomForNumbers reports whether there is a line below the row, and neither a wall nor the next row's lid takes it.
+// hasRoomForNumbers reports whether there is room for a line of text below the row, clear of any wall or lid.
 func (r *row) hasRoomForNumbers(c *canvas) bool {
 	room := c.Pitch - c.RowHeight() - c.TagRoom()
 	if r.position+1 < len(c.plan.Order) && c.LidRoom {
@@ -89,7 +90,8 @@ func nextText(index core.Index) say.Text  { return say.Fill("next {index}", inde
 // Translators: where a follower's Next stood before the leader stepped back.
 func nextWasText(index core.Index) say.Text { return say.Fill("was {index}", index) }
 
-// drawProgress draws the row's mark. It is a group of its own, because it changes more often than the entries.
+// drawProgress draws the row's mark. The mark is cached as a separate group, because it changes more often than the
+// entries.
 func (r *row) drawProgress(c *canvas) {
 	p, has := r.progressMark(c)
 	if !has {
@@ -135,7 +137,7 @@ func (c *canvas) drawCaret(parent, key string, at stage.Pixel, class string) {
 	c.Add(parent, key, "svg:path", "d", "M0 -3l4 7h-8z", "transform", ui.MoveTo(at), "class", "caret "+class)
 }
 
-// drawStepBack draws an empty caret where Next was, and an arc to where it is.
+// drawStepBack draws a hollow caret at the previous Next, and an arrow to the current Next.
 func (c *canvas) drawStepBack(parent string, from, to stage.Pixel) {
 	const clearance = 7
 	c.drawCaret(parent, parent+".was", from, "former")
@@ -146,7 +148,7 @@ func (c *canvas) drawStepBack(parent string, from, to stage.Pixel) {
 	}
 }
 
-// drawNumbers labels the marks, each at the nearest free place, if there is one nearby.
+// drawNumbers labels Match and Next. Each label takes the nearest free position, or is omitted if none is close enough.
 func (r *row) drawNumbers(c *canvas, parent string, p progressMark) {
 	const gap, step, distanceMax = 6, 4, 140
 	match, next, was := c.grid.Right(p.match), c.grid.Middle(p.next), c.grid.Middle(max(p.nextWas, p.next))

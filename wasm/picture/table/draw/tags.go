@@ -10,9 +10,10 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// In the view Storage, a ring shows where a node has worked, and a tag says what it has done. Both are dashed while a write is pending.
+// In the Storage view, a tag says what a node's disk or state machine has done, and an outline shows the affected part
+// of the row. Both are dashed while a disk write is pending.
 
-// tagWords returns the words of a tag. indexes names its entries.
+// tagWords returns a tag's text. indexes names the affected entries.
 func tagWords(w *stop.Work, indexes say.Text) say.Text {
 	byState := func(done, pending say.Text) say.Text { return ui.Either(w.IsPending, pending, done) }
 	switch w.Kind {
@@ -44,7 +45,7 @@ func tagWords(w *stop.Work, indexes say.Text) say.Text {
 	return say.Fill("applied {indexes}", indexes)
 }
 
-// tagNote says that an answer has followed a write, or waits for it.
+// tagNote says that the node sent a response after the disk write, or that a response is waiting for the write.
 func tagNote(w *stop.Work) say.Text {
 	switch {
 	case w.Answered == 0:
@@ -55,7 +56,7 @@ func tagNote(w *stop.Work) say.Text {
 	return say.Fill("then answered {node}", w.Answered)
 }
 
-// drawTags draws each tag at the end of its line, or else both below the row.
+// drawTags draws each tag at the end of its line or, if the layout has no room there, below the row.
 func (r *row) drawTags(c *canvas) {
 	if r.tags == (table.Tags{}) {
 		return
@@ -85,7 +86,8 @@ func (r *row) drawTags(c *canvas) {
 	}
 }
 
-// tagSpace returns the end of a line. A tag about the term or the vote stands right beside them, unless a snapshot does.
+// tagSpace returns the space for a tag, which is normally at the end of its line. A tag about the HardState goes right
+// beside the HardState, unless a snapshot is there.
 func (r *row) tagSpace(c *canvas, w *stop.Work) stage.Box {
 	room := table.Placed{Left: c.grid[len(c.grid)-1].Right + 8, Right: c.Width - 2}
 	if w.Kind.IsHardState() && r.savedLog.Snapshot.ID.Index == 0 {
@@ -94,15 +96,16 @@ func (r *row) tagSpace(c *canvas, w *stop.Work) stage.Box {
 	return c.entryBox(room, w.Kind.IsOnDisk())
 }
 
-// workBox returns the part of the row that some work is about, or an empty box if it has none.
+// workBox returns the part of the row to outline for w, or an empty box for no outline.
 func (r *row) workBox(c *canvas, w *stop.Work) stage.Box {
 	box := r.stateBox(c, w.Kind.IsOnDisk())
 	switch {
 	case w.Kind.IsHardState():
 		return c.hardStateBox(!w.IsPending)
-	case w.IsPending && (len(r.replaced) > 0 || r.hasUnsavedSnapshot()): // Dashes would suggest that the old contents aren't on disk.
+	case w.IsPending && (len(r.replaced) > 0 || r.hasUnsavedSnapshot()):
+		// A dashed outline would suggest that the old contents aren't on disk.
 		return stage.Box{}
-	case w.Kind == stop.DeletedEntries: // They hang below the row.
+	case w.Kind == stop.DeletedEntries: // The deleted entries are drawn below the row.
 		return stage.Box{}
 	case w.Kind == stop.ReadAtRestart:
 		box.Left, box.Right = c.LineNameWidth, c.grid.Right(r.savedLog.Last().Index)
@@ -112,7 +115,8 @@ func (r *row) workBox(c *canvas, w *stop.Work) stage.Box {
 	return box
 }
 
-// drawTag draws a tag at the left of its room, and its note beside or below it if that fits. It returns where the next tag may begin.
+// drawTag draws a tag at the left edge of room, with its note beside or below it if the note fits. It returns the x
+// coordinate at which the next tag may begin.
 func (c *canvas) drawTag(key string, room stage.Box, words, note say.Text) (next float64) {
 	const size, height = 12, 17
 	right, middle := room.Left+c.textWidth(words)+2*table.EntryInset, room.Centre().Y

@@ -6,10 +6,10 @@ import (
 	"glassraft/wasm/picture/table"
 )
 
-// smallLinesHeight is the height from which an entry has room for two lines of small type.
+// smallLinesHeight is the minimum height of an entry that has room for two lines of small text.
 const smallLinesHeight = 26
 
-// textWidth returns the width of a text in small, regular type, which table.css enlarges on a projector.
+// textWidth returns the width of text in the small, non-bold font, which table.css enlarges on a projector.
 func (c *canvas) textWidth(text say.Text) float64 {
 	width := smallWidth(text) * stage.RegularWidth
 	if c.model.Appearance.Presenting {
@@ -18,7 +18,7 @@ func (c *canvas) textWidth(text say.Text) float64 {
 	return width
 }
 
-// firstThatFits returns the first of some texts that is no wider than room, or "".
+// firstThatFits returns the first of texts that is no wider than room, or "".
 func (c *canvas) firstThatFits(room float64, texts ...say.Text) say.Text {
 	for _, text := range texts {
 		if c.textWidth(text) <= room {
@@ -28,7 +28,8 @@ func (c *canvas) firstThatFits(room float64, texts ...say.Text) say.Text {
 	return ""
 }
 
-// drawLines draws two lines of text in a box, the second with a class. A low box has only the first.
+// drawLines draws two lines of text in a box, or only the first if the height is too small. class styles the second
+// line.
 func (c *canvas) drawLines(key string, box stage.Box, class string, first, second say.Text) {
 	x, y, half := box.Left+table.EntryInset, box.Centre().Y, min(8.5, c.EntryHeight/4)
 	if c.EntryHeight < smallLinesHeight || second == "" {
