@@ -9,7 +9,8 @@ import (
 	"glassraft/core/view"
 )
 
-// WithRaftLogs returns a frame as the table shows it: with the logs that raft uses. See view.Node.WithRaftLog.
+// WithRaftLogs returns the frame with each log as raft sees it, which differs from the stored log while a leader's
+// snapshot is waiting to be saved. See view.Node.WithRaftLog.
 func WithRaftLogs(f *view.Frame) *view.Frame {
 	for i := range f.Nodes {
 		if n := f.Nodes[i].WithRaftLog(); n != &f.Nodes[i] {
@@ -21,9 +22,10 @@ func WithRaftLogs(f *view.Frame) *view.Frame {
 	return f
 }
 
-// Stale is a range of entries in one column that only a disk still holds. They have the same term, and are all committed or all not.
+// Stale is a range of entries that remain only on a node's disk. They share a column and a term, and are either all
+// committed or all uncommitted.
 type Stale struct {
-	view.Entry // the last one
+	view.Entry // the last entry of the range
 	First      core.Index
 }
 
@@ -35,7 +37,7 @@ func (m *Model) OnlyOnDisk(n *view.Node, grid Grid) (all []Stale) {
 	}
 	disk := node.Disk()
 	purged, end := disk.LogState()
-	// firstWhere returns the lowest index on the disk, up to last, from which on a condition holds.
+	// firstWhere does a binary search for the lowest index on the disk, up to last, at which holds is true.
 	firstWhere := func(last core.Index, holds func(core.Index) bool) core.Index {
 		first := purged.Index + 1
 		return first + core.Index(sort.Search(int(last-purged.Index), func(i int) bool { return holds(first + core.Index(i)) }))

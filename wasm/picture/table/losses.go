@@ -19,9 +19,9 @@ type Ballot struct {
 
 // Loss is what a node has lost.
 type Loss struct {
-	Entries []LostEntry // that were overwritten, or lost with the memory or the disk
-	Memory  Ballot      // as it was before a crash
-	Disk    Ballot      // as it was before the disk was wiped or replaced
+	Entries []LostEntry // entries that were overwritten, or lost with the memory or the disk
+	Memory  Ballot      // the term and vote in memory before a crash
+	Disk    Ballot      // the term and vote on the disk before it was wiped or replaced
 }
 
 // LostEntry is an entry that a node no longer has.
@@ -30,8 +30,9 @@ type LostEntry struct {
 	InCrash bool // it was only in memory when the node crashed
 }
 
-// lossBetween returns what a node has lost between two frames. Compaction loses nothing. The frames don't show which of the
-// other entries a snapshot includes, so RecentLoss takes those out.
+// lossBetween returns what a node has lost between two frames. Compacting applied entries is not a loss. If a snapshot
+// replaces entries that weren't applied, the frames don't show whether it includes them, so they count as lost here,
+// and RecentLoss filters them.
 func lossBetween(was, is *view.Node) (loss Loss) {
 	hasCrashed := was.Up && !is.Up
 	if hasCrashed {
@@ -60,7 +61,7 @@ func TermAt(log *view.Log, index core.Index) core.Term {
 	return e.ID.Term
 }
 
-// losses holds the recent losses up to a frame.
+// losses holds the losses up to frame, whose event is eventID. Losses in the first since events are left out.
 type losses struct {
 	frame   *view.Frame
 	eventID history.EventID
@@ -74,7 +75,8 @@ type nodeLoss struct {
 	event int
 }
 
-// RecentLoss returns what a node has just lost. Its entries are the newest losses first, without those that its snapshot includes.
+// RecentLoss returns what a node has just lost. The most recently lost entries come first, and entries that the node's
+// snapshot includes are left out.
 func (m *Model) RecentLoss(id core.NodeID) (all Loss) {
 	if m.losses.frame != m.session.Frame {
 		return all
@@ -132,8 +134,8 @@ func (m *Model) findLosses(scope Scope) (changed bool, err error) {
 	return len(old.list)+len(now.list) > 0, err
 }
 
-// continuesFrom reports whether the current frame comes right after the frame of old. While the run plays, a few events may lie
-// between them.
+// continuesFrom reports whether the current frame directly follows old.frame, or equals it. While the run is playing,
+// it may be several events later on the same branch.
 func (m *Model) continuesFrom(old losses) bool {
 	h, distance := m.session.History(), m.session.Frame.Event-old.frame.Event
 	if distance < 0 || distance > 1 && !m.session.IsRunning() {
@@ -146,8 +148,8 @@ func (m *Model) continuesFrom(old losses) bool {
 	return id == old.eventID
 }
 
-// eventsBeforeStoryItem returns the number of events before the last but one event of the story. A loss often comes shortly before
-// the item that tells of it.
+// eventsBeforeStoryItem returns the number of events before the second-to-last event that has a story item. The last
+// one would be too late, because a loss often happens shortly before the item that reports it.
 func (m *Model) eventsBeforeStoryItem() int {
 	h := m.session.History()
 	s := h.Story(h.At())
@@ -184,7 +186,7 @@ func mayBeOverwriting(n *view.Node) bool {
 	return saved < len(entries) && (saved == 0 || entries[saved-1].ID.Term < n.Term)
 }
 
-// replay finds the losses by doing again the few events that may have caused one.
+// replay finds the losses by replaying the few events that may have caused one.
 func (l *losses) replay(h *history.History) error {
 	const destructive = history.Crashed | history.Panicked | history.SnapshotInstalled | history.DiskWiped | history.DiskRestored
 	// An append overwrites entries in memory, some time before it does so on disk.

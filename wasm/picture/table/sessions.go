@@ -30,7 +30,7 @@ func SessionOf(e view.Entry) string {
 	return ""
 }
 
-// SessionTexts returns ways to name some sessions, the longest first.
+// SessionTexts returns alternative labels for a state machine's sessions, the longest first.
 func SessionTexts(sessions []view.Session) []say.Text {
 	if len(sessions) == 1 {
 		return []say.Text{SessionsText(sessions), sessionName(sessions[0].Client, sessions[0].Sequence)}

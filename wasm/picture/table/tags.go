@@ -7,7 +7,7 @@ import (
 	"glassraft/wasm/narration/stop"
 )
 
-// Tags holds the work that the two lines of a row in the view Storage name. Each may be nil.
+// Tags holds the work that is shown in a node's two tags in the Storage view. Either may be nil.
 type Tags struct{ Machine, Disk *stop.Work }
 
 // Tags returns the tags of each node.
@@ -20,7 +20,8 @@ func (m *Model) Tags() (all [core.NodesMax + 1]Tags) {
 		work = append(work, stop.PendingWork(n)...)
 	}
 	for _, w := range mergeRanges(work) {
-		isRoutine := w.Kind == stop.SavedCommit && m.session.Description() != nil // It would double the tags of most stops.
+		// Showing each save of the commit index would double the number of tags at most stops.
+		isRoutine := w.Kind == stop.SavedCommit && m.session.Description() != nil
 		if isRoutine || !m.session.Frame.Nodes[w.Node-1].Up {
 			continue
 		}
@@ -35,7 +36,8 @@ func (m *Model) Tags() (all [core.NodesMax + 1]Tags) {
 	return all
 }
 
-// importance ranks what the headline is about first, then pending work, and then the rest. Within those, it goes by kind.
+// importance ranks work for a tag. The work that the headline is about comes first, then pending work, and then other
+// work. Ties are broken by kind.
 func importance(w stop.Work, mainChange *stop.Change) int {
 	const tier = 100
 	switch {
@@ -43,13 +45,15 @@ func importance(w stop.Work, mainChange *stop.Change) int {
 		return 2*tier + int(w.Kind)
 	case w.IsPending && mainChange != nil:
 		return tier + int(w.Kind)
-	case w.IsPending: // A single event is its own headline.
+	case w.IsPending:
+		// The headline describes a single event, so that event's finished work outranks pending work.
 		return int(w.Kind) - tier
 	}
 	return int(w.Kind)
 }
 
-// mergeRanges joins a node's work of one kind on consecutive entries. Of other work, it keeps the latest of each kind.
+// mergeRanges merges a node's work of the same kind on consecutive entries. For kinds that don't concern entries, it
+// keeps only the latest work.
 func mergeRanges(work []stop.Work) (merged []stop.Work) {
 	for _, w := range work {
 		i := slices.IndexFunc(merged, func(o stop.Work) bool {
