@@ -1,9 +1,12 @@
 // Package timeline models the strip in the footer: the position of each event on its axis, and where other branches begin.
 //
-// A View only reads the run. Model adds what the user does with it: scrubbing and going to another branch. Neither
-// draws (wasm/picture/timeline/draw does).
+// A View only reads the run. Model adds the user's actions: dragging the cursor along the strip (scrubbing), and going
+// to a story item or to another branch. Package timeline/draw does the drawing.
 //
-// Read model.go, and then view.go.
+// The glossary in wasm/doc.go defines run, branch, stop, story and strip. An event's index is its number on the current
+// branch, counted from 1. Its position is its coordinate on the axis (see View).
+//
+// Read model.go, and then view.go. For example, this lists a run's forks:
 //
 //	v := timeline.View{}.ForRun(run)
 //	for _, fork := range v.Forks() {

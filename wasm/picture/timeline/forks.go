@@ -10,23 +10,22 @@ import (
 // Fork is another branch that begins after an event of the current one.
 type Fork struct {
 	At    float64
-	Index int             // the index of the event after which the other branch begins
+	Index int             // the index of the last event that both branches share
 	To    history.EventID // the first event of the other branch
 	Branch
 }
 
-// Branch describes a branch.
+// Branch summarizes the part of a branch that comes after a fork.
 type Branch struct {
-	// Event is the event that best tells the branch from others: the first action of the
-	// user, or the first election. Without either, it is the first event that does more
-	// than let time pass, or nil if there is none.
+	// Event is the event that best distinguishes the branch from others: the first user action or election. Without
+	// either, it is the first event that does more than let time pass, or nil if there is none.
 	Event  core.Event
 	Mark   history.Mark    // the mark of Event
-	Events int             // the number of events from the fork to its end
+	Events int             // the number of events from the fork to the end of the branch
 	End    history.EventID // the last of them
 }
 
-// forkCache holds the forks of a branch. It stays valid while only that branch grows.
+// forkCache holds the forks of a branch. As long as no other branch grows, only new events need to be searched.
 type forkCache struct {
 	list    []Fork
 	length  int             // the number of events of the branch that have been searched
@@ -35,7 +34,7 @@ type forkCache struct {
 	byEvent bool
 }
 
-// Forks returns the other branches that begin on the current one, in its order. The caller must not change the result.
+// Forks returns the branches that fork off the current one, earliest first. The caller must not modify the result.
 func (t *View) Forks() []Fork {
 	line, c := t.line(), &t.forks
 	others := t.run.Len() - len(line)
@@ -84,7 +83,7 @@ func (t *View) branch(to history.EventID) Branch {
 	return b
 }
 
-// isNotable reports whether an event is more than the engine's routine work.
+// isNotable reports whether an event is more than the simulator's routine work.
 func isNotable(m history.Mark) bool {
 	switch m.Kind {
 	case core.KindTick, core.KindDeliver, core.KindReady,

@@ -26,7 +26,7 @@ func ParseItems(text string) Items {
 
 func (r Items) String() string { return strconv.Itoa(r.First) + "-" + strconv.Itoa(r.Last) }
 
-// Has reports whether the range has an item.
+// Has reports whether the range includes the item with the given number.
 func (r Items) Has(number int) bool { return r.Overlaps(Items{number, number}) }
 
 // Overlaps reports whether two ranges share an item.
@@ -34,10 +34,11 @@ func (r Items) Overlaps(other Items) bool {
 	return max(r.First, other.First, 1) <= min(r.Last, other.Last)
 }
 
-// OmitSettings leaves the settings of links and timeouts so far out of the story, until another run is shown.
+// OmitSettings hides the story's items for all link and timeout settings made so far, until another run is shown.
 func (m *Model) OmitSettings() { m.setupEnd = m.session.History().At() }
 
-// Omits reports whether the page leaves out the story's item with an index.
+// Omits reports whether the story's item i, counted from 0, is hidden. Besides the settings (see OmitSettings), it
+// hides the writes that only served to build user-entered logs.
 func (m *Model) Omits(s session.Story, i int) bool {
 	item := s.Story.Item(i)
 	if m.session.IsGivenWrite(item.Last.Request) {
@@ -52,7 +53,7 @@ func (m *Model) Omits(s session.Story, i int) bool {
 	return id <= m.setupEnd && (kind == core.KindSetLink || kind == core.KindSetTimeout)
 }
 
-// LastItem returns the number of the last item that is shown up to an event, or 0.
+// LastItem returns the number, counted from 1, of the last visible item at or before an event, or 0 if there is none.
 func (m *Model) LastItem(s session.Story, event int) int {
 	n := s.CountUpTo(event)
 	for n > 0 && m.Omits(s, n-1) {
@@ -61,7 +62,7 @@ func (m *Model) LastItem(s session.Story, event int) int {
 	return n
 }
 
-// LastShown returns the indexes of the last items of a range that are shown, in order, and at most limit of them.
+// LastShown returns the indexes, counted from 0, of the last visible items in r. It returns at most limit, in order.
 func (m *Model) LastShown(s session.Story, r Items, limit int) (indexes []int) {
 	for i := r.Last - 1; i >= r.First-1 && len(indexes) < limit; i-- {
 		if !m.Omits(s, i) {

@@ -9,7 +9,7 @@ import (
 
 // Run is what a timeline shows: a *history.History, or the recording of a real cluster.
 type Run interface {
-	Line() []history.EventID // the events of the branch
+	Line() []history.EventID // the events of the current branch
 	Len() int                // the number of events of all branches
 	Event(id history.EventID) core.Event
 	Mark(id history.EventID) history.Mark
@@ -20,7 +20,8 @@ type Run interface {
 	End(id history.EventID) history.EventID
 }
 
-// View places a run on an axis: virtual time in µs or, with ByEvent, the numbers of the events.
+// View maps the events of a run to positions on an axis. A position is a simulated time in µs or, if ByEvent is set, an
+// event's number.
 type View struct {
 	ByEvent bool
 
@@ -29,7 +30,7 @@ type View struct {
 	forks       forkCache
 }
 
-// ForRun returns the timeline of another run.
+// ForRun returns a new View of run, which inherits only ByEvent.
 func (t View) ForRun(run Run) View { return View{ByEvent: t.ByEvent, run: run} }
 
 func (t *View) line() []history.EventID { return t.run.Line() }
@@ -48,15 +49,14 @@ func (t *View) Position(index int) float64 {
 // end returns the position of the branch's last event.
 func (t *View) end() float64 { return t.Position(len(t.line())) }
 
-// IndexAt returns the last event of the branch at or before a point on the axis.
+// IndexAt returns the index of the last event at or before a position on the axis, or 0 if there is none.
 func (t *View) IndexAt(at float64) int {
 	return sort.Search(len(t.line()), func(i int) bool { return t.Position(i+1) > at })
 }
 
-// ChooseAxis chooses the axis, unless it is fixed. If most of the branch happened before
-// any virtual time passed, as in a script that does everything by hand, it spaces events
-// evenly: by time, they would all be at the same position. Once time has passed, a few events in one
-// spot do no harm.
+// ChooseAxis sets ByEvent, unless SpaceEvenly has fixed the axis. It spaces the events evenly if most of them happened
+// at time 0, as in a script that does everything by hand, because a time axis would put them all in one spot. If time
+// has passed since then, a few events at time 0 don't matter.
 func (t *View) ChooseAxis() {
 	line := t.line()
 	end := len(line)

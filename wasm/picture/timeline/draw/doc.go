@@ -1,4 +1,7 @@
 // Package draw draws the footer, with its buttons and the strip. A mode changes what is drawn through ui.TimelineLook.
 //
-// Read footer.go and strip.go.
+// The glossary in wasm/doc.go defines strip, branch, stop, story and wall. On the strip, a notch is a circle that marks
+// an item of the story, and a hook is a bent arrow that marks a fork, where another branch begins.
+//
+// Read footer.go and strip.go first.
 package draw

@@ -11,7 +11,8 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// OtherRun draws the latest fork as two lines of text, with a button for the other branch. Presenting hides the strip and its forks.
+// OtherRun describes the latest fork in presentation mode, which hides the strip and its forks. It draws a line of text
+// about the current branch, and a button that goes to the other branch.
 func OtherRun(b *ui.Builder, m *app.Model) {
 	if !m.Appearance.Presenting || m.Session.Traits().Guided {
 		return
@@ -31,7 +32,8 @@ func OtherRun(b *ui.Builder, m *app.Model) {
 	})
 }
 
-// describeCurrentBranch returns a line about the current branch's first story item after a fork. It returns "" until that has happened.
+// describeCurrentBranch describes the current branch's first story item after a fork. It returns "" until the run has
+// reached that item.
 func describeCurrentBranch(m *app.Model, f *timeline.Fork) say.Text {
 	s := m.Session.Story()
 	first := s.CountUpTo(f.Index)
