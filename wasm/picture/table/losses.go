@@ -61,7 +61,7 @@ func TermAt(log *view.Log, index core.Index) core.Term {
 	return e.ID.Term
 }
 
-// losses holds the losses up to frame, whose event is eventID. Losses in the first since events are left out.
+// losses holds the recent losses: those after event number since, up to frame. eventID identifies the frame's event.
 type losses struct {
 	frame   *view.Frame
 	eventID history.EventID
