@@ -10,12 +10,12 @@ import (
 	"glassraft/wasm/picture/stage"
 )
 
-// lane is a line while its points are placed. They form groups with one cause each, which stand apart.
-type lane struct {
-	last, sent *point  // its last point, and its last departure
-	group      float64 // where the current group may begin
-	x, end     float64 // the middle and the right edge of its last point
-	markEnd    float64
+// lineCursor is a line while its points are placed. They form groups with one cause each, which stand apart.
+type lineCursor struct {
+	last, lastSent *point  // its last point, and its last departure
+	groupLeft      float64 // where the current group may begin
+	x, right       float64 // the middle and the right edge of its last point
+	markRight      float64
 }
 
 func (p *point) sharesCauseWith(other *point) bool {
@@ -25,7 +25,7 @@ func (p *point) sharesCauseWith(other *point) bool {
 // placePoints puts each point as far left as its order, its line and its arrow allow.
 func (l *layout) placePoints() {
 	hop := min(max(hopPerNode*float64(l.nodes), hopMin), hopMax)
-	var lanes [core.NodesMax + 1]lane
+	var cursors [core.NodesMax + 1]lineCursor
 	var x, right float64
 	for i, p := range l.points {
 		if p.event == l.from {
@@ -33,10 +33,10 @@ func (l *layout) placePoints() {
 			continue
 		}
 		if source := l.sourceOf(i); source != nil {
-			l.xs[p.index], lanes[p.row].sent = l.x(source), p
+			l.xs[p.index], cursors[p.row].lastSent = l.x(source), p
 			continue
 		}
-		before, half, lane := l.points[max(i-1, 0)], p.width/2, &lanes[p.row]
+		before, half, cursor := l.points[max(i-1, 0)], p.width/2, &cursors[p.row]
 		if idle := p.time - before.time; idle >= idleMin && p.arrives == nil && before.kind != origin {
 			l.folds = append(l.folds, fold{right + markGap + foldWidth/2, idle})
 			x = right + foldWidth + 2*markGap + half
@@ -48,33 +48,33 @@ func (l *layout) placePoints() {
 		if p.event != before.event {
 			x++
 		}
-		if p.kind != origin && (p.arrives != nil || !p.sharesCauseWith(lane.last)) {
-			lane.group = lane.end + causeGap
+		if p.kind != origin && (p.arrives != nil || !p.sharesCauseWith(cursor.last)) {
+			cursor.groupLeft = cursor.right + causeGap
 		}
 		moment := x
-		x = max(x, lane.group+half, lane.x)
+		x = max(x, cursor.groupLeft+half, cursor.x)
 		switch a := p.arrives; {
 		case a != nil && a.message == nil:
-			x = max(x, l.x(a.start)+clientHop, lane.group+l.widthOfEffect(i)/2)
+			x = max(x, l.x(a.start)+clientHop, cursor.groupLeft+l.widthOfCausedMark(i)/2)
 		case a != nil:
 			if a.message.Raft.GetType() == raftpb.MsgSnap { // Its label has no short form.
 				x = max(x, l.x(a.start)+hopMax)
 			}
-			x = l.avoidMarks(a, max(x, l.x(a.start)+hop, lane.group+l.widthOfEffect(i)/2))
+			x = l.avoidMarks(a, max(x, l.x(a.start)+hop, cursor.groupLeft+l.widthOfCausedMark(i)/2))
 		case p.sends != nil:
-			if lane.sent != nil && lane.sent.event != p.event {
-				x = max(x, l.x(lane.sent)+sendGap)
+			if cursor.lastSent != nil && cursor.lastSent.event != p.event {
+				x = max(x, l.x(cursor.lastSent)+sendGap)
 			}
-			lane.sent = p
+			cursor.lastSent = p
 		case p.width > 0:
-			x = max(x, lane.markEnd+markGap+half)
-			lane.markEnd = x + half
+			x = max(x, cursor.markRight+markGap+half)
+			cursor.markRight = x + half
 			l.lines[p.row] = append(l.lines[p.row], p)
 		}
-		isFurtherMark := p.width > 0 && p.sharesCauseWith(lane.last) && lane.last.width > 0
-		lane.last, lane.x, lane.end = p, x, max(lane.end, x+half)
+		isFurtherMark := p.width > 0 && p.sharesCauseWith(cursor.last) && cursor.last.width > 0
+		cursor.last, cursor.x, cursor.right = p, x, max(cursor.right, x+half)
 		l.xs[p.index], right = x, max(right, x+half)
-		if isFurtherMark && p.event == before.event && !p.isTimed { // It needs room, but takes no time on the other lines.
+		if isFurtherMark && p.event == before.event && !p.showsTime { // It needs room, but takes no time on the other lines.
 			x = moment
 		}
 	}
@@ -120,14 +120,14 @@ func (a *arrow) isUnrelatedTo(cell *point) bool {
 
 // avoidMarks moves an arrival a little to the right if its arrow then misses the marks on the lines that it crosses.
 func (l *layout) avoidMarks(a *arrow, x float64) float64 {
-	way := math.Copysign(1, l.y(a.to)-l.y(a.start.row))
-	from := xy(l.x(a.start), l.y(a.start.row)+way*l.heightAt(a.start)/2)
+	direction := math.Copysign(1, l.y(a.to)-l.y(a.start.row))
+	from := xy(l.x(a.start), l.y(a.start.row)+direction*l.heightAt(a.start)/2)
 	var marks []*point
 	for row := min(a.start.row, a.to) + 1; row < max(a.start.row, a.to); row++ {
 		marks = append(marks, l.marksBetween(row, from.X, x+detourMax)...)
 	}
 	for end := x; end <= x+detourMax; end += 2 * markGap {
-		s := stage.Segment{From: from, To: xy(end, l.y(a.to)-way*clearOfMarks/2)}
+		s := stage.Segment{From: from, To: xy(end, l.y(a.to)-direction*markClearance/2)}
 		if !slices.ContainsFunc(marks, func(m *point) bool { return s.Touches(l.box(m)) }) {
 			return end
 		}
@@ -135,8 +135,8 @@ func (l *layout) avoidMarks(a *arrow, x float64) float64 {
 	return x
 }
 
-// widthOfEffect returns the width of the next mark on an arrival's line if the arrival causes it, and otherwise 0.
-func (l *layout) widthOfEffect(i int) float64 {
+// widthOfCausedMark returns the width of the next mark on an arrival's line if the arrival causes it, and otherwise 0.
+func (l *layout) widthOfCausedMark(i int) float64 {
 	arrival := l.points[i]
 	for _, p := range l.points[i+1:] {
 		switch {

@@ -14,8 +14,8 @@ import (
 	"glassraft/wasm/picture/stage"
 )
 
-// words returns an arrow's labels, the best first. They are made on demand, because most arrows are never drawn.
-func (a *arrow) words() []string {
+// labelChoices returns an arrow's labels, the best first. They are made on demand, because most arrows are never drawn.
+func (a *arrow) labelChoices() []string {
 	if a.labels != nil {
 		return a.labels
 	}
@@ -39,7 +39,7 @@ func (a *arrow) words() []string {
 
 // name returns an arrow's ends and its label, on one line.
 func (a *arrow) name() string {
-	return fmt.Sprintf("%v → %v, %s", a.start.row, a.to, strings.ReplaceAll(a.words()[0], "\n", " "))
+	return fmt.Sprintf("%v → %v, %s", a.start.row, a.to, strings.ReplaceAll(a.labelChoices()[0], "\n", " "))
 }
 
 // nameAndDetail returns a request's name in the paper and what it carries, or what a reply says.
@@ -79,8 +79,8 @@ func (a *arrow) nameAndDetail(v *view.Message) (name, detail string) {
 	return stage.Labels(v, false)[0], ""
 }
 
-// call returns the paper's call that an arrow makes or answers, which decides the arrow's head.
-func (a *arrow) call() symbol {
+// rpcSymbol returns the paper's call that an arrow makes or answers, which decides the arrow's head.
+func (a *arrow) rpcSymbol() symbol {
 	if a.message == nil {
 		return otherArrow
 	}
@@ -90,7 +90,7 @@ func (a *arrow) call() symbol {
 	case raftpb.MsgApp, raftpb.MsgHeartbeat, raftpb.MsgHeartbeatResp:
 		return appendArrow
 	case raftpb.MsgAppResp:
-		if a.answers == nil || a.answers.message.Raft.GetType() != raftpb.MsgSnap {
+		if a.promptedBy == nil || a.promptedBy.message.Raft.GetType() != raftpb.MsgSnap {
 			return appendArrow
 		}
 	}

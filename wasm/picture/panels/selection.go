@@ -42,16 +42,18 @@ func (m *Model) Select(s Selection) {
 	m.Selection = s
 	switch {
 	case s == Selection{} && m.Tab == TabInspector:
-		m.Open(m.coveredTab())
+		m.Open(m.tabAfterInspector())
 	case s.Node != 0 && m.Tab == TabStory: // People select a node to act on it, and the story tells what comes of that.
 	case slices.Contains([]string{TabScript, TabLesson, TabReference, TabSource}, m.Tab): // These tabs stay open.
 	case s != Selection{} && m.Tab != TabInspector:
-		m.Tab, m.covered = TabInspector, m.Tab
+		m.Tab, m.previousTab = TabInspector, m.Tab
 	}
 }
 
-// coveredTab returns the tab that opens when the inspector closes.
-func (m *Model) coveredTab() string { return cmp.Or(m.covered, m.session.Traits().HomeTab, TabStory) }
+// tabAfterInspector returns the tab that opens when the inspector closes.
+func (m *Model) tabAfterInspector() string {
+	return cmp.Or(m.previousTab, m.session.Traits().HomeTab, TabStory)
+}
 
 // toggle selects s, or clears the selection if s is already selected.
 func (m *Model) toggle(s Selection) {

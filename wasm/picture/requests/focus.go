@@ -28,8 +28,8 @@ const (
 
 // FocusOf returns the focus of the current moment.
 func FocusOf(s *session.Model, cards *card.Model) Focus {
-	if told := s.Description(); told != nil {
-		return focusOfStop(s, told.Stop)
+	if description := s.Description(); description != nil {
+		return focusOfStop(s, description.Stop)
 	}
 	since := s.Frame.Event - 1
 	if mode, has := s.Mode().(table.Scoper); has && mode.TableScope().Need != nil {
