@@ -9,12 +9,12 @@ import (
 	"glassraft/core/view"
 )
 
-// Fate is what has become of a message. Events are counted from 1.
+// Fate is what happened to a message. Sent and Delivered are event numbers.
 type Fate struct {
-	Name      string   // its ends and its label
-	Sentence  say.Text // what it carried, and what came of it
+	Name      string   // its sender, receiver and label
+	Sentence  say.Text // what it carried, and what happened to it
 	Sent      int
-	Delivered int // 0 if it is lost, or on its way
+	Delivered int // 0 if it was lost or is still in flight
 }
 
 // FateOf returns a message's fate at the history's position, or false if the diagram has no arrow for it.
@@ -26,7 +26,7 @@ func (d *Diagram) FateOf(h *history.History, id core.MsgID) (Fate, bool) {
 	}
 	a := l.arrows[i]
 	f, content := Fate{Name: a.name(), Sent: a.event}, view.MessageOf(a.message).Description()
-	if id.Copy == 0 { // It may be older than the record.
+	if id.Copy == 0 { // Unless it is a duplicate, it may have been sent before the record starts.
 		f.Sent = a.message.Origin.Event
 	}
 	switch {
@@ -40,7 +40,7 @@ func (d *Diagram) FateOf(h *history.History, id core.MsgID) (Fate, bool) {
 	return f, true
 }
 
-// explain returns the engine's sentence about an event of the current branch.
+// explain replays an event of the current branch, and returns view.Explain's sentence for it.
 func explain(h *history.History, event int) say.Text {
 	c, err := h.ClusterAt(position(h, event-1))
 	mustReplay(err)

@@ -10,11 +10,12 @@ import (
 	"glassraft/wasm/picture/stage"
 )
 
-// lineCursor is a line while its points are placed. They form groups with one cause each, which stand apart.
+// lineCursor tracks how far a line is filled during placePoints. Consecutive points with the same cause form a group,
+// and groups are kept causeGap apart.
 type lineCursor struct {
-	last, lastSent *point  // its last point, and its last departure
+	last, lastSent *point  // the last point, and the last point that sent a message
 	groupLeft      float64 // where the current group may begin
-	x, right       float64 // the middle and the right edge of its last point
+	x, right       float64 // the last point's centre, and the rightmost edge so far
 	markRight      float64
 }
 
@@ -22,7 +23,8 @@ func (p *point) sharesCauseWith(other *point) bool {
 	return other != nil && p.cause != 0 && p.cause == other.cause
 }
 
-// placePoints puts each point as far left as its order, its line and its arrow allow.
+// placePoints puts each point as far left as possible, while keeping the points in order, the marks on a line apart,
+// and the arrows at their minimum length.
 func (l *layout) placePoints() {
 	hop := min(max(hopPerNode*float64(l.nodes), hopMin), hopMax)
 	var cursors [core.NodesMax + 1]lineCursor
@@ -42,7 +44,8 @@ func (l *layout) placePoints() {
 			x = right + foldWidth + 2*markGap + half
 		}
 		isFromOutside := p.kind == network || p.cause == 0 && p.arrives == nil
-		if isFromOutside && (before.event != p.event || before.kind == network) { // A fault or a repair stands clear of what came before it.
+		// Put a fault or a repair to the right of everything before it, on all lines.
+		if isFromOutside && (before.event != p.event || before.kind == network) {
 			x = max(x, right+markGap+half)
 		}
 		if p.event != before.event {
@@ -57,7 +60,7 @@ func (l *layout) placePoints() {
 		case a != nil && a.message == nil:
 			x = max(x, l.x(a.start)+clientHop, cursor.groupLeft+l.widthOfCausedMark(i)/2)
 		case a != nil:
-			if a.message.Raft.GetType() == raftpb.MsgSnap { // Its label has no short form.
+			if a.message.Raft.GetType() == raftpb.MsgSnap { // Leave room for its long label.
 				x = max(x, l.x(a.start)+hopMax)
 			}
 			x = l.avoidMarks(a, max(x, l.x(a.start)+hop, cursor.groupLeft+l.widthOfCausedMark(i)/2))
@@ -74,7 +77,8 @@ func (l *layout) placePoints() {
 		isFurtherMark := p.width > 0 && p.sharesCauseWith(cursor.last) && cursor.last.width > 0
 		cursor.last, cursor.x, cursor.right = p, x, max(cursor.right, x+half)
 		l.xs[p.index], right = x, max(right, x+half)
-		if isFurtherMark && p.event == before.event && !p.showsTime { // It needs room, but takes no time on the other lines.
+		// Don't let this extra mark push the other lines' points to the right.
+		if isFurtherMark && p.event == before.event && !p.showsTime {
 			x = moment
 		}
 	}
@@ -86,8 +90,9 @@ func (l *layout) placePoints() {
 	}
 }
 
-// sourceOf returns the point at which raft made a departure's message, if that left soon after, and otherwise nil.
-// The arrow starts there, or it would seem to answer whatever arrived meanwhile.
+// sourceOf returns the earlier point that caused the message sent at l.points[i]. The arrow starts at that point, so
+// that it doesn't seem to answer something that arrived in between. It returns nil if the arrow should start where it
+// was sent, for example because the cause is more than mergeDelayMax ago.
 func (l *layout) sourceOf(i int) *point {
 	departure := l.points[i]
 	if departure.sends == nil {
@@ -101,15 +106,16 @@ func (l *layout) sourceOf(i int) *point {
 		case p.sharesCauseWith(departure) && departure.sends.isUnrelatedTo(p):
 		case p.sharesCauseWith(departure):
 			return p
-		case p.kind == band, p.kind == frozen, p.kind == stored && departure.sends.isReply: // The message may have waited for this.
+		// The message may have waited for p, such as a disk write, so it must not start before p.
+		case p.kind == band, p.kind == frozen, p.kind == stored && departure.sends.isReply:
 			return nil
 		}
 	}
 	return nil
 }
 
-// isUnrelatedTo reports whether a cell has nothing to do with a message, although both have one cause. A reply doesn't wait for a commit,
-// and a request only comes from the stored entries that it carries.
+// isUnrelatedTo reports whether a message is independent of a cell that has the same cause. A reply doesn't depend on a
+// commit, and any other message depends on stored entries only if it carries them.
 func (a *arrow) isUnrelatedTo(cell *point) bool {
 	if a.isReply {
 		return cell.kind == committed && cell.last != 0
@@ -118,7 +124,8 @@ func (a *arrow) isUnrelatedTo(cell *point) bool {
 	return cell.kind == stored && !slices.ContainsFunc(a.message.Raft.GetEntries(), isInCell)
 }
 
-// avoidMarks moves an arrival a little to the right if its arrow then misses the marks on the lines that it crosses.
+// avoidMarks returns the x for an arrow's end. It adds up to detourMax to x, if that makes the arrow miss the marks on
+// the lines that it crosses.
 func (l *layout) avoidMarks(a *arrow, x float64) float64 {
 	direction := math.Copysign(1, l.y(a.to)-l.y(a.start.row))
 	from := xy(l.x(a.start), l.y(a.start.row)+direction*l.heightAt(a.start)/2)
@@ -135,7 +142,7 @@ func (l *layout) avoidMarks(a *arrow, x float64) float64 {
 	return x
 }
 
-// widthOfCausedMark returns the width of the next mark on an arrival's line if the arrival causes it, and otherwise 0.
+// widthOfCausedMark returns the width of the first mark that the arrival at l.points[i] causes on its line, or 0.
 func (l *layout) widthOfCausedMark(i int) float64 {
 	arrival := l.points[i]
 	for _, p := range l.points[i+1:] {

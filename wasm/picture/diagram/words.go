@@ -14,7 +14,7 @@ import (
 	"glassraft/wasm/picture/stage"
 )
 
-// labelChoices returns an arrow's labels, the best first. They are made on demand, because most arrows are never drawn.
+// labelChoices returns an arrow's possible labels, best first. They are built lazily, as most arrows are never drawn.
 func (a *arrow) labelChoices() []string {
 	if a.labels != nil {
 		return a.labels
@@ -25,7 +25,7 @@ func (a *arrow) labelChoices() []string {
 	switch {
 	case v.Term == 0:
 		a.labels = []string{name}
-	case v.Snapshot: // No arrowhead stands for InstallSnapshot, so the label keeps the name.
+	case v.Snapshot: // InstallSnapshot has no arrowhead of its own, so the label keeps the name.
 		a.labels = []string{name + "\n" + term + ": " + detail, term}
 	case detail != "":
 		a.labels = []string{name + "\n" + term + ": " + detail, term + ": " + detail, term + ":\n" + detail, term}
@@ -37,12 +37,13 @@ func (a *arrow) labelChoices() []string {
 	return a.labels
 }
 
-// name returns an arrow's ends and its label, on one line.
+// name returns an arrow's sender, receiver and label, on one line.
 func (a *arrow) name() string {
 	return fmt.Sprintf("%v → %v, %s", a.start.row, a.to, strings.ReplaceAll(a.labelChoices()[0], "\n", " "))
 }
 
-// nameAndDetail returns a request's name in the paper and what it carries, or what a reply says.
+// nameAndDetail returns an RPC's name in the Raft paper and a summary of its contents. For a reply, name is the answer,
+// such as "yes".
 func (a *arrow) nameAndDetail(v *view.Message) (name, detail string) {
 	switch m := a.message.Raft; m.GetType() {
 	case raftpb.MsgVote:
@@ -79,7 +80,7 @@ func (a *arrow) nameAndDetail(v *view.Message) (name, detail string) {
 	return stage.Labels(v, false)[0], ""
 }
 
-// rpcSymbol returns the paper's call that an arrow makes or answers, which decides the arrow's head.
+// rpcSymbol returns the arrowhead for the Raft paper's RPC that an arrow makes or answers.
 func (a *arrow) rpcSymbol() symbol {
 	if a.message == nil {
 		return otherArrow
@@ -97,7 +98,8 @@ func (a *arrow) rpcSymbol() symbol {
 	return otherArrow
 }
 
-// refuses reports whether a reply says no. The reply to an outdated leader does so by having no index.
+// refuses reports whether a reply is a rejection. An MsgAppResp to an outdated leader has no Reject flag, and is
+// recognised by its missing index.
 func (a *arrow) refuses() bool {
 	if a.message == nil {
 		return false

@@ -1,4 +1,3 @@
-// Package draw puts the diagram of messages on the page, with the switch that shows it. Package diagram makes its shapes.
-//
-// Read diagram.go.
+// Package draw puts the shapes from package diagram on the page. It also draws the switch between the Nodes, Storage
+// and Messages views.
 package draw

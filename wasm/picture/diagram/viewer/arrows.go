@@ -15,7 +15,7 @@ import (
 	"glassraft/wasm/picture/panels"
 )
 
-// withFate returns an action's function, whose argument is the id of a message.
+// withFate adapts do to an action whose argument is a message ID.
 func (m *Model) withFate(do func(core.MsgID, diagram.Fate) error) func(string) error {
 	return func(arg string) error {
 		id, err := core.ParseMsgID(arg)
@@ -30,7 +30,7 @@ func (m *Model) withFate(do func(core.MsgID, diagram.Fate) error) func(string) e
 	}
 }
 
-// selectedArrow returns the message that the notice is about, or else the selected one.
+// selectedArrow returns the message that the current notice is about, or else the selected message.
 func (m *Model) selectedArrow() core.MsgID {
 	for _, b := range m.notices.Current.Buttons {
 		if id, err := core.ParseMsgID(b.Act.Arg); err == nil && b.Act.ID == action.GoToArrow {
@@ -40,7 +40,8 @@ func (m *Model) selectedArrow() core.MsgID {
 	return m.panels.Selection.Message
 }
 
-// selectArrow tells a message's fate in a notice, or ends its selection. A message in flight also gets the buttons of the bar.
+// selectArrow shows a message's fate in a notice, or deselects the message if it was already selected. A message in
+// flight also becomes the panels' selection, so that the bar below the stage offers its actions.
 func (m *Model) selectArrow(id core.MsgID, fate diagram.Fate) error {
 	wasSelected := id == m.selectedArrow()
 	m.panels.Select(panels.Selection{})

@@ -1,5 +1,6 @@
-// Package viewer holds what the user does with the diagram of messages: opening, scrolling, selecting and saving it. Package
-// diagram lays it out, and wasm/picture/diagram/draw puts it on the page. Read model.go, then arrows.go.
+// Package viewer holds the state and the actions of the diagram (the Messages view): opening, scrolling and saving it,
+// and selecting an arrow. It also switches between the Nodes, Storage and Messages views. Package diagram computes the
+// shapes, and wasm/picture/diagram/draw puts them on the page. Read model.go, then arrows.go.
 //
 //	m.Scroll(-120, 0)
 //	shapes := m.Shapes()
