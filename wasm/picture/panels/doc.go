@@ -1,6 +1,8 @@
-// Package panels holds what the panels in the column of words show: the open tab, and the selected node, message, entry or client.
+// Package panels holds the state of the tabbed panels in the text column beside the picture: the open tab, and the
+// selected node, message, entry, snapshot or client. The inspector is the panel that shows the selection's details.
+// Other terms are in the glossary in wasm/doc.go.
 //
 // Read panels.go (tabs), and then selection.go.
 //
-//	p.Select(panels.Selection{Node: 2}) // also opens the inspector
+//	p.Select(panels.Selection{Index: 2}) // also opens the inspector
 package panels

@@ -17,14 +17,15 @@ type Selection struct {
 	Index    core.Index  // the index of the selected log entry; 0 if there is none
 	Snapshot core.NodeID // the node whose snapshot is selected
 	Client   core.ClientID
-	// Requests is true if the client on the stage is selected, which stands for the requests of all clients.
+	// Requests is true if the list of all clients' requests is selected, by a click on the request strip's header.
 	Requests bool
 }
 
 // SelectedNode returns the selected node, or false if none is selected.
 func (m *Model) SelectedNode() (*view.Node, bool) { return m.session.Frame.Node(m.Selection.Node) }
 
-// Target returns the node on which the bar acts: the selected one, or else the newest leader. It returns false if there is neither.
+// Target returns the node that actions apply to by default: the selected node, or else the leader with the highest
+// term. It returns false if there is neither.
 func (m *Model) Target() (*view.Node, bool) {
 	if n, ok := m.SelectedNode(); ok {
 		return n, true
@@ -37,13 +38,15 @@ func (m *Model) SelectedMessage() (*view.Message, bool) {
 	return m.session.Frame.Message(m.Selection.Message)
 }
 
-// Select replaces the selection, and shows the tab with its details.
+// Select replaces the selection, and opens the inspector unless the current tab should stay open. An empty selection
+// closes the inspector.
 func (m *Model) Select(s Selection) {
 	m.Selection = s
 	switch {
 	case s == Selection{} && m.Tab == TabInspector:
 		m.Open(m.tabAfterInspector())
-	case s.Node != 0 && m.Tab == TabStory: // People select a node to act on it, and the story tells what comes of that.
+	// Users select a node to act on it, so keep the story open to show the result.
+	case s.Node != 0 && m.Tab == TabStory:
 	case slices.Contains([]string{TabScript, TabLesson, TabReference, TabSource}, m.Tab): // These tabs stay open.
 	case s != Selection{} && m.Tab != TabInspector:
 		m.Tab, m.previousTab = TabInspector, m.Tab
@@ -123,7 +126,7 @@ func (m *Model) selectEntry(text string) error {
 	return err
 }
 
-// selectClient selects a simulated client. Without a name, it toggles the selection of the client on the stage.
+// selectClient selects a simulated client by name. If name is empty, it toggles Selection.Requests.
 func (m *Model) selectClient(name string) error {
 	if name == "" {
 		m.toggle(Selection{Requests: true})

@@ -8,8 +8,8 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawWriteTimes draws a bar for each write. The scale has room for a round trip to the other data centre, so that the bars usually
-// keep their lengths.
+// drawWriteTimes draws a bar for each write's latency. The scale covers at least a round trip to the second data
+// centre, so that a new write rarely rescales the other bars.
 func drawWriteTimes(b *ui.Builder, writes []situation.Write) {
 	if len(writes) == 0 {
 		return
