@@ -1,9 +1,16 @@
-// Package requests chooses the chips of the strip above the picture, and says when the client talks to a node.
+// Package requests chooses which client requests to show in the request strip, the row of chips above the picture. It
+// also decides when to draw an arrow between the client and a node.
 //
-// It has no rule for outcomes: those come from check.Status, like the story's. It does not draw (wasm/picture/requests/draw does).
-//
-// Read focus.go (the request that the moment is about), strip.go (which requests get a chip) and words.go.
+// The requests' outcomes come from check.Status, and wasm/picture/requests/draw does the drawing. Read focus.go,
+// strip.go (which requests get a chip) and words.go (the chips' texts).
 //
 //	focus := requests.FocusOf(session, cards)
 //	chips := requests.Chips(session, focus)
+//
+// # Terms
+//
+//	focus    the request that the current stop, lesson step or event is about; its chip is called the subject
+//	attempt  one sending of a request; a retry is another attempt at the same request
+//
+// Other terms are in the glossary in wasm/doc.go.
 package requests

@@ -11,13 +11,13 @@ import (
 	"glassraft/wasm/picture/table"
 )
 
-// Focus is the request that the stop, the step or the event is about. The zero value means that there is none.
+// Focus is the request that the current stop, lesson step or event is about. The zero value means that there is none.
 type Focus struct {
 	check.Status
 	Talk Talk
 }
 
-// Talk says what passes between the client and a node.
+// Talk says which arrow to draw between the client and a node: none, the request or the reply.
 type Talk uint8
 
 const (
@@ -26,7 +26,7 @@ const (
 	IsAnswered
 )
 
-// FocusOf returns the focus of the current moment.
+// FocusOf returns the focus at the session's current position.
 func FocusOf(s *session.Model, cards *card.Model) Focus {
 	if description := s.Description(); description != nil {
 		return focusOfStop(s, description.Stop)
@@ -83,9 +83,10 @@ func requestOf(s *session.Model, c *stop.Change) core.HandleID {
 	return c.Request
 }
 
-// talkAfter returns the last thing that a request's client has said or heard after a number of events.
+// talkAfter returns what the client last sent or received for a request, if that happened after event number since.
 func talkAfter(since int, s *check.Status) Talk {
-	// A node doesn't know if a request that it has forwarded is lost.
+	// The client hears of a refusal only if it was immediate or the request reached a log. A node doesn't know when a
+	// request that it forwarded is lost.
 	isToldOfFailure := s.Outcome == core.Refused && (s.Event == s.Asked || s.HasEntry)
 	isTold := s.Outcome == core.Answered || isToldOfFailure
 	hasEnded := s.Event >= s.Asked

@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/english"
 )
 
-// The texts of this file are in the reader's language. They hold at most lettersMax letters of each key, value or command.
+// This file's functions return translated text. They truncate each key, value or command to lettersMax letters.
 
 // Name returns what was asked, such as "x=5", "read x", "remove S1" or "9 writes".
 func (c *Chip) Name(lettersMax int) string {
@@ -39,7 +39,7 @@ func changeName(change string, lettersMax int) string {
 	return words
 }
 
-// Place returns where it was asked.
+// Place names the node that received the request, as in "at S1".
 func (c *Chip) Place() string {
 	if c.Count == 1 && c.Retries > 0 && c.Node == c.Handle.Node {
 		return say.Shown(say.Fill("again at {node}", c.Node)) // Translators: follows a request that a client has sent once more.
@@ -47,7 +47,7 @@ func (c *Chip) Place() string {
 	return say.Shown(say.Fill("at {node}", c.Node))
 }
 
-// Reply returns the answer or the outcome, and whether that is bad news.
+// Reply returns the answer, or else the request's state. isBad is true if the request failed or is stuck.
 func (c *Chip) Reply(lettersMax int) (words string, isBad bool) {
 	var word say.Text
 	switch isAnswered := c.Outcome == core.Answered; {
@@ -69,7 +69,7 @@ func (c *Chip) Reply(lettersMax int) (words string, isBad bool) {
 	return say.Shown(word), isBad
 }
 
-// OwnValue returns what the node of a read held when it was asked.
+// OwnValue returns the value that a read's node had in its own state machine when the read arrived.
 func (c *Chip) OwnValue(lettersMax int) string { return c.value(c.Own.Value, c.Own.Found, lettersMax) }
 
 func (c *Chip) value(value string, found bool, lettersMax int) string {
