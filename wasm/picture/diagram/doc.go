@@ -24,7 +24,7 @@
 //	cause    the event that made a node do something; the resulting message or disk write can come in a later event
 //	note     text beside a mark
 //	label    text on an arrow
-//	routine  describes a message that changes nothing, such as most heartbeats; it is hidden by default
+//	routine  describes a heartbeat, an empty append or a reply to one that changes nothing; it is hidden by default
 //	fold     a vertical double line that stands for skipped idle time
 //	band     shading along a line while a condition lasts, such as "cut off" or "learner"
 //	figure   a diagram that is saved as an SVG file

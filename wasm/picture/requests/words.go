@@ -47,7 +47,8 @@ func (c *Chip) Place() string {
 	return say.Shown(say.Fill("at {node}", c.Node))
 }
 
-// Reply returns the answer, or else the request's state. isBad is true if the request failed or is stuck.
+// Reply returns the answer, or else the request's state. isBad is true if the request has failed, is stuck, or will
+// never get a reply.
 func (c *Chip) Reply(lettersMax int) (words string, isBad bool) {
 	var word say.Text
 	switch isAnswered := c.Outcome == core.Answered; {

@@ -2,6 +2,8 @@
 // panels decides which tab is open and what is selected. A mode changes what is drawn through ui.PanelsLook. Terms such
 // as stop, story, situation and stamp are in the glossary in wasm/doc.go.
 //
+// These are the main files. Read tabs.go first.
+//
 //	tabs.go         the tabs
 //	explanation.go  the caption, and the Why panel with its details
 //	story.go        the Story panel
