@@ -31,12 +31,12 @@ func votersOf(n *core.Node) membership.Voters { return membership.VotersOf(n.Mem
 // isVoter reports whether a node counts itself as a voter.
 func isVoter(n *core.Node) bool { return membership.IsVoter(n.Membership(), n.ID()) }
 
-func runs(n *core.Node) bool { return n.Up() && !n.Frozen() }
+func isRunning(n *core.Node) bool { return n.Up() && !n.Frozen() }
 
 // nodesWhere returns the nodes that run and match.
 func nodesWhere(c *core.Cluster, matches func(*core.Node) bool) (nodes nodeset.Set) {
 	for _, n := range c.Nodes() {
-		if runs(n) && matches(n) {
+		if isRunning(n) && matches(n) {
 			nodes = nodes.With(n.ID())
 		}
 	}
@@ -46,8 +46,8 @@ func nodesWhere(c *core.Cluster, matches func(*core.Node) bool) (nodes nodeset.S
 // nodeOf returns a node that exists.
 func nodeOf(c *core.Cluster, id core.NodeID) *core.Node { return c.Nodes()[id-1] }
 
-// reachOf returns the nodes that run and can exchange messages with a node, which is one of them.
-func reachOf(c *core.Cluster, n *core.Node) nodeset.Set {
+// connectedTo returns the nodes that run and can exchange messages with a node, which is one of them.
+func connectedTo(c *core.Cluster, n *core.Node) nodeset.Set {
 	carries := func(from, to *core.Node) bool {
 		const everything = 1000
 		link, isCut, err := c.Link(core.LinkID{From: from.ID(), To: to.ID()})

@@ -13,11 +13,11 @@ import (
 func InElection(c *core.Cluster) (end DeadEnd) {
 	contenders := Contenders(c)
 	if contenders == 0 {
-		return longestLogWithoutVote(c)
+		return findLongestAtNonVoter(c)
 	}
 	for id := range contenders.All() {
 		n := nodeOf(c, id)
-		own := cmp.Or(outrun(c, n), interrupted(c, n, contenders))
+		own := cmp.Or(findAheadInTerms(c, n), findUnevenTimeouts(c, n, contenders))
 		switch {
 		case own.Kind == None:
 			return DeadEnd{}
@@ -38,7 +38,7 @@ func Contenders(c *core.Cluster) nodeset.Set {
 // supportersOf returns the nodes that a candidate reaches, and whose logs let them vote for it.
 func supportersOf(c *core.Cluster, candidate *core.Node) nodeset.Set {
 	last := past.LastID(candidate)
-	return reachOf(c, candidate) & nodesWhere(c, func(n *core.Node) bool { return !n.DiskHangs() && !RefusesLog(n, last) })
+	return connectedTo(c, candidate) & nodesWhere(c, func(n *core.Node) bool { return !n.DiskHangs() && !RefusesLog(n, last) })
 }
 
 // RefusesLog reports whether a voter refuses a candidate whose log ends with this entry.
@@ -56,8 +56,8 @@ func RefusesLog(voter *core.Node, candidate core.LogID) bool {
 // raisesTerms reports whether a node starts a new term each time it times out.
 func raisesTerms(n *core.Node) bool { return isVoter(n) && !n.Options().PreVote }
 
-// outrun returns AheadInTerms if a contender needs votes from nodes that don't know it, and keep campaigning in terms at least as high.
-func outrun(c *core.Cluster, n *core.Node) DeadEnd {
+// findAheadInTerms returns AheadInTerms if a contender needs votes from nodes that don't know it, and keep campaigning in terms at least as high.
+func findAheadInTerms(c *core.Cluster, n *core.Node) DeadEnd {
 	supporters := supportersOf(c, n) & votersOf(n).All()
 	ahead := supporters & nodesWhere(c, func(other *core.Node) bool {
 		campaignsElsewhere := raisesTerms(other) && !votersOf(other).All().Has(n.ID())
@@ -69,14 +69,14 @@ func outrun(c *core.Cluster, n *core.Node) DeadEnd {
 	return DeadEnd{AheadInTerms, ahead.IDs()[0], nodeset.Of(n.ID())}
 }
 
-// interrupted returns UnevenTimeouts if a node that can't win always times out before a contender does. Its vote request brings a new
+// findUnevenTimeouts returns UnevenTimeouts if a node that can't win always times out before a contender does. Its vote request brings a new
 // term, and the library restarts the timer in each new term, even if it refuses the vote.
-func interrupted(c *core.Cluster, n *core.Node, contenders nodeset.Set) DeadEnd {
+func findUnevenTimeouts(c *core.Cluster, n *core.Node, contenders nodeset.Set) DeadEnd {
 	if state := n.State(); state.Role != core.Follower || state.Leader != 0 {
 		return DeadEnd{}
 	}
 	shortest := core.Time(n.Options().ElectionTick) * n.TickLength()
-	for id := range (reachOf(c, n) &^ contenders).All() {
+	for id := range (connectedTo(c, n) &^ contenders).All() {
 		other := nodeOf(c, id)
 		asks := raisesTerms(other) && !other.DiskHangs() && votersOf(other).All().Has(n.ID())
 		isFaster := core.Time(other.Options().ElectionTickTop)*other.TickLength() < shortest
@@ -87,17 +87,17 @@ func interrupted(c *core.Cluster, n *core.Node, contenders nodeset.Set) DeadEnd 
 	return DeadEnd{}
 }
 
-// longestLogWithoutVote returns the dead end of a cluster without contenders, if a node that doesn't campaign has the log that could win.
-func longestLogWithoutVote(c *core.Cluster) DeadEnd {
+// findLongestAtNonVoter returns the dead end of a cluster without contenders, if a node that doesn't campaign has the log that could win.
+func findLongestAtNonVoter(c *core.Cluster) DeadEnd {
 	best := LongestLog(c)
-	if inTheWay := nodesWhere(c, func(n *core.Node) bool { return !isVoter(n) && refusedBy(c, n) != 0 }); inTheWay != 0 {
-		best = greatest(c, inTheWay, compareLogs)
+	if blockers := nodesWhere(c, func(n *core.Node) bool { return !isVoter(n) && refusedBy(c, n) != 0 }); blockers != 0 {
+		best = greatest(c, blockers, compareLogs)
 	}
 	if best == nil || isVoter(best) {
 		return DeadEnd{}
 	}
 	end := DeadEnd{LongestAtRemoved, best.ID(), refusedBy(c, best)}
-	if newest := greatest(c, nodesWhere(c, runs), compareApplied); membership.IsVoter(newest.Membership(), best.ID()) {
+	if newest := greatest(c, nodesWhere(c, isRunning), compareApplied); membership.IsVoter(newest.Membership(), best.ID()) {
 		end.Kind = LongestAtLearner
 	}
 	return end
@@ -107,15 +107,17 @@ func longestLogWithoutVote(c *core.Cluster) DeadEnd {
 // A node whose disk hangs can neither ask nor vote.
 func refusedBy(c *core.Cluster, n *core.Node) nodeset.Set {
 	working := nodesWhere(c, func(other *core.Node) bool { return !other.DiskHangs() })
-	return working & reachOf(c, n) & nodesWhere(c, func(candidate *core.Node) bool {
+	return working & connectedTo(c, n) & nodesWhere(c, func(candidate *core.Node) bool {
 		voters := votersOf(candidate)
 		asks := isVoter(candidate) && voters.All().Has(n.ID())
-		return asks && RefusesLog(n, past.LastID(candidate)) && voters.IsQuorum(working&reachOf(c, candidate))
+		return asks && RefusesLog(n, past.LastID(candidate)) && voters.IsQuorum(working&connectedTo(c, candidate))
 	})
 }
 
 // LongestLog returns the node that runs and has the most recent log, and among those has applied the most. It returns nil if none runs.
-func LongestLog(c *core.Cluster) *core.Node { return greatest(c, nodesWhere(c, runs), compareLogs) }
+func LongestLog(c *core.Cluster) *core.Node {
+	return greatest(c, nodesWhere(c, isRunning), compareLogs)
+}
 
 // greatest returns the first of the nodes that no other one exceeds, or nil.
 func greatest(c *core.Cluster, nodes nodeset.Set, compare func(a, b *core.Node) int) (best *core.Node) {

@@ -19,7 +19,7 @@ func Leader(c *core.Cluster) *core.Node {
 		if !n.IsLeader() {
 			return false
 		}
-		reach := reachOf(c, n)
+		reach := connectedTo(c, n)
 		return reach.Len() > 1 || votersOf(n).IsQuorum(reach)
 	})
 	return greatest(c, leaders, func(a, b *core.Node) int { return cmp.Compare(a.State().Term, b.State().Term) })
@@ -40,7 +40,7 @@ func IgnoredLeader(c *core.Cluster, leader, member *core.Node) DeadEnd {
 	if member.State().Term <= term {
 		return DeadEnd{}
 	}
-	followers := reachOf(c, leader) & membership.Members(leader.Membership())
+	followers := connectedTo(c, leader) & membership.Members(leader.Membership())
 	if !followers.Has(member.ID()) {
 		return DeadEnd{}
 	}
@@ -58,7 +58,7 @@ func IgnoredLeader(c *core.Cluster, leader, member *core.Node) DeadEnd {
 		case n == leader, answers, hasLaterLeader:
 			return DeadEnd{}
 		case raisesTerms(n):
-			waiting |= votersOf(n).All() & reachOf(c, n)
+			waiting |= votersOf(n).All() & connectedTo(c, n)
 		}
 	}
 	switch {
@@ -75,8 +75,8 @@ func ReadAwaitsNobody(c *core.Cluster, leader *core.Node) bool {
 	if leader.UnconfirmedReads() == 0 {
 		return false
 	}
-	heeding := nodesWhere(c, func(n *core.Node) bool { return n.State().Term <= leader.State().Term })
-	answering := heeding & reachOf(c, leader) & membership.Members(leader.Membership())
+	notInLaterTerm := nodesWhere(c, func(n *core.Node) bool { return n.State().Term <= leader.State().Term })
+	answering := notInLaterTerm & connectedTo(c, leader) & membership.Members(leader.Membership())
 	return answering == nodeset.Of(leader.ID()) && votersOf(leader).IsQuorum(answering)
 }
 

@@ -24,7 +24,7 @@ func (l *Ledger) onClientSent(c *core.Cluster, fx *core.ClientSent) {
 	l.begin(c, fx.Node, fx.Client)
 	a := l.edit(fx.Handle)
 	if earlier := l.clients[fx.Client]; earlier != 0 {
-		a.retry(l.attempts.At(earlier))
+		a.markAsRetryOf(l.attempts.At(earlier))
 	}
 	a.FirstAsked = l.began[fx.Client]
 	l.clients[fx.Client] = a.serial
@@ -37,8 +37,8 @@ func (l *Ledger) onClientDone(fx *core.ClientDone) {
 	delete(l.clients, fx.Client)
 }
 
-func (a *Attempt) retry(earlier *Attempt) {
-	a.Retries, earlier.later = earlier.Retries+1, a.serial
+func (a *Attempt) markAsRetryOf(earlier *Attempt) {
+	a.Retries, earlier.nextRetry = earlier.Retries+1, a.serial
 	if earlier.Result.Outcome != core.Answered { // After an answer, a new time starts.
 		a.FirstAsked = cmp.Or(earlier.FirstAsked, earlier.Asked)
 	}
@@ -46,8 +46,8 @@ func (a *Attempt) retry(earlier *Attempt) {
 
 // Last returns the latest attempt at the request of an attempt.
 func (l *Ledger) Last(a Attempt) Attempt {
-	for a.later != 0 {
-		a = l.attempts.Get(a.later)
+	for a.nextRetry != 0 {
+		a = l.attempts.Get(a.nextRetry)
 	}
 	return a
 }
@@ -56,7 +56,7 @@ func (l *Ledger) Last(a Attempt) Attempt {
 func (l *Ledger) Newest() iter.Seq[Attempt] {
 	return func(yield func(Attempt) bool) {
 		for s := l.latest; s > 0; s-- {
-			if a := l.attempts.Get(s); a.later == 0 && !yield(a) {
+			if a := l.attempts.Get(s); a.nextRetry == 0 && !yield(a) {
 				return
 			}
 		}
@@ -64,7 +64,7 @@ func (l *Ledger) Newest() iter.Seq[Attempt] {
 }
 
 // LastActive returns the attempt that has begun or ended last, or zero.
-func (l *Ledger) LastActive() Attempt { return l.attempts.Get(l.active) }
+func (l *Ledger) LastActive() Attempt { return l.attempts.Get(l.lastActive) }
 
 // AttemptIn returns the attempt for which an entry was made, or zero.
 func (l *Ledger) AttemptIn(id core.LogID) Attempt {

@@ -23,9 +23,9 @@ type Ledger struct {
 	slots    paged.Array[slot]                      // by log index
 	machines [core.NodesMax + 1]machine
 
-	clients map[core.ClientID]serial // the latest attempt at each simulated client's current operation
-	began   map[core.ClientID]int    // the event in which each simulated client began that operation
-	active  serial                   // the attempt that has begun or ended last
+	clients    map[core.ClientID]serial // the latest attempt at each simulated client's current operation
+	began      map[core.ClientID]int    // the event in which each simulated client began that operation
+	lastActive serial                   // the attempt that has begun or ended last
 
 	firstCommitted, committed core.Index // the lowest and the highest index that a leader has committed
 
@@ -59,10 +59,10 @@ type Attempt struct {
 	Unchecked bool
 	Own       OwnCopy // of a read
 
-	serial  serial
-	sibling serial // the next in the ring of all attempts at the same request
-	earlier serial // the previous attempt with the same session, if any
-	later   serial // the retry that has followed it, if any
+	serial            serial
+	sibling           serial // the next in the ring of all attempts at the same request
+	previousInSession serial // the previous attempt with the same session, if any
+	nextRetry         serial // the retry that has followed it, if any
 }
 
 // Entry is a log entry that a leader has made for an attempt.
@@ -128,7 +128,7 @@ func (l *Ledger) Observe(c *core.Cluster, e core.Event, effects core.Effects) {
 			l.onStateChanged(c, &fx)
 		case core.MessageSent:
 			if m := fx.Message; m.Raft.GetType() == raftpb.MsgReadIndexResp {
-				l.onReadIndexSent(c.Nodes()[m.From()-1], readIn(m.Raft))
+				l.onReadIndexSent(c.Nodes()[m.From()-1], readOfMessage(m.Raft))
 			}
 		case core.RequestAppended:
 			l.onAppended(fx)
@@ -141,7 +141,7 @@ func (l *Ledger) Observe(c *core.Cluster, e core.Event, effects core.Effects) {
 		case core.RequestDone:
 			a := l.edit(fx.Handle)
 			a.Result, a.Ended = fx.Result, c.Events()
-			l.active = a.serial
+			l.lastActive = a.serial
 		case core.NodeAdded:
 			l.machines[fx.Node].start(c.Nodes()[fx.Node-1])
 		case core.NodeRestarted:
@@ -182,7 +182,7 @@ func (l *Ledger) begin(c *core.Cluster, id core.NodeID, client core.ClientID) {
 	h := node.Asked()
 	a := l.edit(h.ID)
 	a.Client, a.Kind, a.Text = client, h.Kind(), h.Request
-	a.Asked, l.active = c.Events(), a.serial
+	a.Asked, l.lastActive = c.Events(), a.serial
 	if a.Kind == core.KindRead {
 		a.Own = l.ownCopy(c, node, a.Text)
 		a.Unchecked = node.IsLeader() && skipsReadMajority(node)
@@ -204,15 +204,15 @@ func (l *Ledger) joinSession(a *Attempt) {
 	}
 	known := l.sessions[request.Client]
 	l.sessions[request.Client] = session{latest: a.serial, highest: max(known.highest, request.Sequence)}
-	a.earlier = known.latest
+	a.previousInSession = known.latest
 	if request.Sequence > known.highest {
 		return
 	}
-	for s := a.earlier; s != 0; s = l.attempts.Get(s).earlier {
+	for s := a.previousInSession; s != 0; s = l.attempts.Get(s).previousInSession {
 		if isSameRequest(request, l.attempts.Get(s).Text) {
 			other := l.attempts.At(s)
 			a.sibling, other.sibling = other.sibling, a.serial
-			a.retry(other)
+			a.markAsRetryOf(other)
 			return
 		}
 	}
@@ -249,14 +249,14 @@ func (l *Ledger) onApplied(fx *core.Applied) {
 		return
 	}
 	at := l.slots.At(uint64(id.Index))
-	isNews := at.term != id.Term || len(at.attempts) > 1 // With a rule switched off, two entries can have one id.
+	mayBeNewEntry := at.term != id.Term || len(at.attempts) > 1 // With a rule switched off, two entries can have one id.
 	at.term = id.Term
 	at.appliedBy = at.appliedBy.With(fx.Node)
 	at.skippedBy = at.skippedBy.Without(fx.Node)
 	if fx.SkippedBySequence > 0 {
 		at.skippedBy = at.skippedBy.With(fx.Node)
 	}
-	if isNews {
+	if mayBeNewEntry {
 		for _, s := range at.attempts {
 			l.attempts.At(s).markApplied(id, fx)
 		}
@@ -292,7 +292,7 @@ func skipsReadMajority(n *core.Node) bool {
 }
 
 func (l *Ledger) onReadConfirmed(node *core.Node, context []byte) {
-	if id := readWith(context); id.Node == node.ID() {
+	if id := readOfContext(context); id.Node == node.ID() {
 		a := l.edit(id)
 		if !a.Confirmed && node.IsLeader() && skipsReadMajority(node) { // It may have forwarded the read before it won.
 			a.Unchecked = true
@@ -301,13 +301,13 @@ func (l *Ledger) onReadConfirmed(node *core.Node, context []byte) {
 	}
 }
 
-// readWith returns the read that a context identifies, or zero. Package core only parses the contexts of messages.
-func readWith(context []byte) core.HandleID {
-	return readIn(&raftpb.Message{Type: raftpb.MsgReadIndex.Enum(), Entries: []*raftpb.Entry{{Data: context}}})
+// readOfContext returns the read that a context identifies, or zero. Package core only parses the contexts of messages.
+func readOfContext(context []byte) core.HandleID {
+	return readOfMessage(&raftpb.Message{Type: raftpb.MsgReadIndex.Enum(), Entries: []*raftpb.Entry{{Data: context}}})
 }
 
-// readIn returns the read that a message is about, or zero.
-func readIn(m *raftpb.Message) core.HandleID {
+// readOfMessage returns the read that a message is about, or zero.
+func readOfMessage(m *raftpb.Message) core.HandleID {
 	id, _ := (&core.Message{Raft: m}).ReadOf()
 	return id
 }

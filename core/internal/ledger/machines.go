@@ -15,8 +15,8 @@ type machine struct {
 // start records the state with which a node's machine begins.
 func (m *machine) start(n *core.Node) {
 	m.highest = n.Applied()
-	if own := n.Machine(); own != nil && n.Options().Breaks.Has(core.BreakAppliedUnsetGuarded) { // That driver's applied index is too low.
-		m.highest = max(m.highest, core.Index(own.LastApplied()))
+	if stateMachine := n.Machine(); stateMachine != nil && n.Options().Breaks.Has(core.BreakAppliedUnsetGuarded) { // That driver's applied index is too low.
+		m.highest = max(m.highest, core.Index(stateMachine.LastApplied()))
 	}
 	kept, _ := slices.BinarySearch(m.missed, m.highest+1)
 	m.missed = m.missed[:kept]

@@ -21,22 +21,22 @@ import (
 // fit the model in that order. This way no history is too hard to decide, and the model never has to guess the
 // answer to a request that is in doubt.
 type answerJudge struct {
-	operations []porcupine.Operation // the requests in the order of the log, without retries
-	retry      appliedRequest        // the latest retry; zero if there was none
-	counts     []int                 // for each request in the log, the length of operations after it
-	first      map[session.ID]appliedRequest
-	latest     map[string]uint64 // the highest sequence number of each client
-	ended      bool              // the model can't follow the log any further
-	state      any               // the model's state after all operations, which saves replaying them; nil if it is not known
+	operations      []porcupine.Operation // the requests in the order of the log, without retries
+	retry           appliedRequest        // the latest retry; zero if there was none
+	operationCounts []int                 // for each request in the log, the length of operations after it
+	first           map[session.ID]appliedRequest
+	highestSequence map[string]uint64 // the highest sequence number of each client
+	ended           bool              // the model can't follow the log any further
+	state           any               // the model's state after all operations, which saves replaying them; nil if it is not known
 }
 
 func newAnswerJudge() answerJudge {
-	return answerJudge{first: map[session.ID]appliedRequest{}, latest: map[string]uint64{}}
+	return answerJudge{first: map[session.ID]appliedRequest{}, highestSequence: map[string]uint64{}}
 }
 
 func (j answerJudge) clone() answerJudge {
-	j.operations, j.counts = slices.Clone(j.operations), slices.Clone(j.counts)
-	j.first, j.latest = maps.Clone(j.first), maps.Clone(j.latest)
+	j.operations, j.operationCounts = slices.Clone(j.operations), slices.Clone(j.operationCounts)
+	j.first, j.highestSequence = maps.Clone(j.first), maps.Clone(j.highestSequence)
 	j.state = nil // A model may change its state in place.
 	return j
 }
@@ -46,22 +46,22 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 	if j.ended || !spec.hasModel() && !spec.Retries {
 		return finding{}
 	}
-	defer func() { j.counts = append(j.counts, len(j.operations)) }()
+	defer func() { j.operationCounts = append(j.operationCounts, len(j.operations)) }()
 	s, command := session.Cut(request.text)
-	if !spec.knows(command) && !spec.knows(request.text) {
+	if !spec.expects(command) && !spec.expects(request.text) {
 		j.ended = true
 		return finding{}
 	}
 	if s.Client != "" {
 		first, isRetry := j.first[s]
-		isStale := s.Sequence < j.latest[s.Client]
+		isStale := s.Sequence < j.highestSequence[s.Client]
 		switch {
 		case isRetry && !spec.Retries: // The machine need not know sessions, so it may or may not execute the request again.
 			j.ended = true
 			return finding{}
 		case isRetry && !isStale && request.response != first.response:
 			before, now := answer{response: first.response}, answer{response: request.response}
-			return found(FaultRetry, answerChanged, "%q is answered with %v at index %d, and with %v at index %d.",
+			return newFinding(FaultRetry, answerChanged, "%q is answered with %v at index %d, and with %v at index %d.",
 				request.text, before, first.index, now, request.index)
 		case isRetry: // nobody waits for the answer to a stale one
 			j.retry = request
@@ -70,7 +70,7 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 			j.ended = request.response.Status != fsm.StatusError
 			return finding{}
 		}
-		j.first[s], j.latest[s.Client] = request, s.Sequence
+		j.first[s], j.highestSequence[s.Client] = request, s.Sequence
 	}
 	if !spec.hasModel() {
 		return finding{}
@@ -83,7 +83,7 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 		j.state = state
 		return finding{}
 	}
-	f := found(FaultModel, "", "The model doesn't allow the answer %v to %q at index %d, in the state %s.",
+	f := newFinding(FaultModel, "", "The model doesn't allow the answer %v to %q at index %d, in the state %s.",
 		answer{response: request.response}, request.text, request.index, describeState(spec.Model, state))
 	if j.retry.text != "" {
 		f.evidence += fmt.Sprintf(" Index %d is a retry of %q, which must not take effect again.", j.retry.index, j.retry.text)
@@ -95,29 +95,29 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 // explains the answer, and contains everything that was confirmed before the read began.
 func (j *answerJudge) read(spec *Spec, read pendingRead, response fsm.Response) (int, finding) {
 	command := readCommand(read.key)
-	if j.ended || !spec.hasModel() || !spec.knows(command) {
+	if j.ended || !spec.hasModel() || !spec.expects(command) {
 		return 0, finding{}
 	}
 	var state any
-	for position := read.confirmed; position <= len(j.counts); position++ {
+	for position := read.acknowledged; position <= len(j.operationCounts); position++ {
 		var earlier []porcupine.Operation
 		if position > 0 {
-			earlier = j.operations[:j.counts[position-1]]
+			earlier = j.operations[:j.operationCounts[position-1]]
 		}
 		var ok bool
 		if ok, state = j.allows(spec.Model, earlier, porcupine.Operation{Input: command, Output: response}); ok {
 			return position, finding{}
 		}
 	}
-	return 0, found(FaultModel, "", "The read of %s returned %v, which the model allows at no moment between its call and its return. Its last state is %s.",
+	return 0, newFinding(FaultModel, "", "The read of %s returned %v, which the model allows at no moment between its call and its return. Its last state is %s.",
 		read.key, response, describeState(spec.Model, state))
 }
 
 // readCommand returns the model's input for a read through ReadIndex.
 func readCommand(key string) string { return fsm.Command{Verb: fsm.Get, Key: key}.String() }
 
-// knows reports whether a command is one that the model must expect.
-func (s *Spec) knows(command string) bool {
+// expects reports whether a command is one that the model must expect.
+func (s *Spec) expects(command string) bool {
 	return len(s.Requests) == 0 || slices.Contains(s.Requests, command)
 }
 
@@ -167,6 +167,6 @@ func describeState(model porcupine.Model, state any) string {
 	if model.DescribeState != nil {
 		text = model.DescribeState(state)
 	}
-	quoted, _ := contrast(text, "")
+	quoted, _ := quoteDifference(text, "")
 	return quoted
 }

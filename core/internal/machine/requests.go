@@ -29,13 +29,13 @@ func (m *Checker) Adapt(e core.Event, seed uint64, c *core.Cluster) core.Event {
 	if !is {
 		return e
 	}
-	const clients, retryOneIn, readOneIn, strayOneIn = 3, 3, 2, 4
+	const clients, retryOneIn, readOneIn, keepNodeOneIn = 3, 3, 2, 4
 	eventSeed := core.Draw(seed, drawMachineRequest, uint64(c.Events()), 0)
 	draw := func(stream, bound uint64) uint64 { return core.Draw(eventSeed, stream, 0, 0) % bound }
 	if !slices.Contains(m.Requests, proposal.Request) {
 		proposal.Request = m.Requests[draw(0, uint64(len(m.Requests)))]
 	}
-	if n := newestLeader(c); n != nil && draw(4, strayOneIn) != 0 {
+	if n := newestLeader(c); n != nil && draw(4, keepNodeOneIn) != 0 {
 		proposal.Node = n.ID()
 	}
 	key, isRead := KeyOfRead(proposal.Request)
@@ -47,7 +47,7 @@ func (m *Checker) Adapt(e core.Event, seed uint64, c *core.Cluster) core.Event {
 	}
 	client := draw(2, clients)
 	s := session.ID{Client: fmt.Sprint("u", client+1)}
-	s.Sequence = m.judge.latest[s.Client]
+	s.Sequence = m.judge.highestSequence[s.Client]
 	if s.Sequence > 0 && draw(3, retryOneIn) == 0 {
 		proposal.Request = m.judge.first[s].text
 		return proposal
@@ -67,7 +67,7 @@ func KeyOfRead(request string) (key string, isRead bool) {
 
 // listedKey returns a key that Spec.Requests read in place of one that they don't, if they read any.
 func (s *Spec) listedKey(key string) string {
-	if s.knows(readCommand(key)) {
+	if s.expects(readCommand(key)) {
 		return key
 	}
 	for _, request := range s.Requests {

@@ -23,19 +23,19 @@ const twinRequestsMax = 16
 
 // twin is a machine that has restored a snapshot of the reference.
 type twin struct {
-	machine  fsm.StateMachine
-	position int        // the number of requests in the snapshot
-	index    core.Index // the snapshot's index
-	held     core.Index // the index that the machine had applied before; 0 for a new machine
+	machine       fsm.StateMachine
+	position      int        // the number of requests in the snapshot
+	index         core.Index // the snapshot's index
+	appliedBefore core.Index // the index that the machine had applied before; 0 for a new machine
 }
 
 // differs returns the finding that the twin does something that the format describes.
 func (t twin) differs(format string, args ...any) finding {
 	what := fmt.Sprintf(format, args...)
-	if t.held == 0 {
-		return found(FaultSnapshot, stateLost, "a new machine restores the snapshot of index %d, and %s.", t.index, what)
+	if t.appliedBefore == 0 {
+		return newFinding(FaultSnapshot, stateLost, "a new machine restores the snapshot of index %d, and %s.", t.index, what)
 	}
-	return found(FaultRestore, stateKept, "a machine at index %d restores the snapshot of index %d, and %s.", t.held, t.index, what)
+	return newFinding(FaultRestore, stateKept, "a machine at index %d restores the snapshot of index %d, and %s.", t.appliedBefore, t.index, what)
 }
 
 // experiment gives the last request of the log to the reference and the twins, and adds two twins.
@@ -47,7 +47,7 @@ func (m *Checker) experiment() finding {
 	}
 	want := answer{response: request.response}
 	if got := applyTo(m.reference, *request); got != want {
-		return found(FaultSnapshot, stateChanged, "a machine that applied every entry, and took a snapshot after each, answers %q at index %d with %v, but a node answered %v.",
+		return newFinding(FaultSnapshot, stateChanged, "a machine that applied every entry, and took a snapshot after each, answers %q at index %d with %v, but a node answered %v.",
 			request.text, request.index, got, want)
 	}
 	isRetired := func(t twin) bool { return t.position+twinRequestsMax < position }
@@ -80,9 +80,9 @@ func (m *Checker) experiment() finding {
 
 // addTwin restores the latest snapshot on a machine that has applied the log up to the index held, and compares the
 // result with the reference.
-func (m *Checker) addTwin(machine fsm.StateMachine, held core.Index) finding {
+func (m *Checker) addTwin(machine fsm.StateMachine, appliedBefore core.Index) finding {
 	last := m.log[len(m.log)-1]
-	t := twin{machine: machine, position: len(m.log), index: last.index, held: held}
+	t := twin{machine: machine, position: len(m.log), index: last.index, appliedBefore: appliedBefore}
 	if err := restoreOn(machine, last.snapshot); err != nil {
 		return t.differs("fails with %q", err)
 	}
@@ -93,11 +93,11 @@ func (m *Checker) addTwin(machine fsm.StateMachine, held core.Index) finding {
 	switch {
 	case m.stateHash(machine) == last.state:
 	case m.State != nil:
-		got, want := contrast(m.State(machine), m.State(m.reference))
+		got, want := quoteDifference(m.State(machine), m.State(m.reference))
 		return t.differs("has the state %s, but the machine that took the snapshot has %s", got, want)
-	case held != 0 && len(snapshotOf(machine)) > len(last.snapshot):
+	case appliedBefore != 0 && len(snapshotOf(machine)) > len(last.snapshot):
 		if got, want, keeps := m.keepsLeftovers(); keeps {
-			got, want = contrast(got, want)
+			got, want = quoteDifference(got, want)
 			return t.differs("still holds what %q removed: its own snapshot is %s, but it restored %s", last.text, got, want)
 		}
 		fallthrough
@@ -166,7 +166,7 @@ const determinismReplays = 100
 // input is a read, they answer that, too.
 func (m *Checker) checkDeterminism(replays int) finding {
 	disagree := func(format string, args ...any) finding {
-		return found(FaultNotDeterministic, notDeterministic, "two new machines apply the same entries, and "+format, args...)
+		return newFinding(FaultNotDeterministic, notDeterministic, "two new machines apply the same entries, and "+format, args...)
 	}
 	answers, states := make([]answer, len(m.log)), make([]string, len(m.log))
 	var read answer
@@ -183,7 +183,7 @@ func (m *Checker) checkDeterminism(replays int) finding {
 			case got != answers[i]:
 				return disagree("one answers %q at index %d with %v, the other with %v.", request.text, request.index, answers[i], got)
 			case state != states[i]:
-				one, other := contrast(states[i], state)
+				one, other := quoteDifference(states[i], state)
 				return disagree("after %q at index %d, one has the state %s, the other %s.", request.text, request.index, one, other)
 			}
 		}
@@ -207,7 +207,7 @@ func (m *Checker) checkRepeatable(f finding) finding {
 	if at := m.repeatExperiments(); at >= 0 && at == m.repeatExperiments() {
 		return finding{}
 	}
-	return found(FaultNotDeterministic, notDeterministic, "%s That doesn't happen every time, so the cause may be in Apply, Snapshot or Restore.", f.evidence)
+	return newFinding(FaultNotDeterministic, notDeterministic, "%s That doesn't happen every time, so the cause may be in Apply, Snapshot or Restore.", f.evidence)
 }
 
 // repeatExperiments does all experiments again on new machines. It returns the index of the first input at which one
@@ -259,7 +259,7 @@ func (a answer) String() string {
 }
 
 func applyTo(machine fsm.StateMachine, request appliedRequest) (a answer) {
-	err := recovering(func() (err error) {
+	err := catchPanic(func() (err error) {
 		a.response, err = machine.Apply(uint64(request.index), []byte(request.text))
 		return err
 	})
@@ -271,7 +271,7 @@ func applyTo(machine fsm.StateMachine, request appliedRequest) (a answer) {
 
 func readFrom(machine fsm.StateMachine, key string) answer {
 	response := fsm.Response{Status: fsm.StatusNotFound}
-	err := recovering(func() error {
+	err := catchPanic(func() error {
 		if g, is := machine.(getter); is {
 			if value, has := g.Get(key); has {
 				response = fsm.Response{Status: fsm.StatusValue, Value: value}
@@ -288,7 +288,7 @@ func readFrom(machine fsm.StateMachine, key string) answer {
 // snapshotOf returns a copy of a machine's snapshot, or nil if the machine fails.
 func snapshotOf(machine fsm.StateMachine) []byte {
 	var snapshot []byte
-	err := recovering(func() (err error) {
+	err := catchPanic(func() (err error) {
 		snapshot, err = machine.Snapshot()
 		return err
 	})
@@ -299,11 +299,11 @@ func snapshotOf(machine fsm.StateMachine) []byte {
 }
 
 func restoreOn(machine fsm.StateMachine, snapshot []byte) error {
-	return recovering(func() error { return machine.Restore(bytes.Clone(snapshot)) })
+	return catchPanic(func() error { return machine.Restore(bytes.Clone(snapshot)) })
 }
 
-// recovering calls a method of a machine, and returns a panic as an error.
-func recovering(method func() error) (err error) {
+// catchPanic calls a method of a machine, and returns a panic as an error.
+func catchPanic(method func() error) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			err = fmt.Errorf("panic: %v (%s)", r, stack.OfMachine().Brief())
@@ -312,8 +312,8 @@ func recovering(method func() error) (err error) {
 	return method()
 }
 
-// contrast quotes two texts. It cuts long ones down to the part around their first difference.
-func contrast(a, b string) (string, string) {
+// quoteDifference quotes two texts. It cuts long ones down to the part around their first difference.
+func quoteDifference(a, b string) (string, string) {
 	const bytesMax, bytesBefore = 160, 40
 	from := 0
 	if max(len(a), len(b)) > bytesMax {

@@ -66,7 +66,7 @@ func ofPanic() Calls {
 func (c Calls) String() string {
 	lines := make([]string, len(c))
 	for i, call := range c {
-		lines[i] = "\t" + call.Function + "\n\t\t" + place(call)
+		lines[i] = "\t" + call.Function + "\n\t\t" + fileAndLine(call)
 	}
 	return strings.Join(lines, "\n")
 }
@@ -77,12 +77,12 @@ func (c Calls) Brief() string {
 	case 0:
 		return "in the call itself" // of a method on a nil value
 	case 1:
-		return "at " + place(c[0])
+		return "at " + fileAndLine(c[0])
 	}
-	return "at " + place(c[0]) + ", called from " + place(c[len(c)-1])
+	return "at " + fileAndLine(c[0]) + ", called from " + fileAndLine(c[len(c)-1])
 }
 
-func place(call runtime.Frame) string {
+func fileAndLine(call runtime.Frame) string {
 	return call.File[strings.LastIndexByte(call.File, '/')+1:] + ":" + strconv.Itoa(call.Line)
 }
 

@@ -79,7 +79,7 @@ func (e *election) isSplit(c *core.Cluster, candidate core.NodeID) bool {
 			forEach[choice] = forEach[choice].With(core.NodeID(voter))
 		}
 	}
-	voters, free := votersOf(c, candidate), undecided(c, e.term)
+	voters, free := votersOf(c, candidate), notYetVoted(c, e.term)
 	if slices.ContainsFunc(forEach[:], voters.IsQuorum) { // One had enough votes, but they didn't arrive.
 		return false
 	}

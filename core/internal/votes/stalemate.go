@@ -49,12 +49,12 @@ func isUnwinnable(c *core.Cluster, candidate core.NodeID, term core.Term) bool {
 	voters := votersOf(c, candidate).Incoming
 	for _, n := range c.Nodes() {
 		state := n.State()
-		runsOrLeads := state.Role == core.Candidate || state.Role == core.Leader
-		if voters.Has(n.ID()) && runsOrLeads && state.Term == term {
+		campaignsOrLeads := state.Role == core.Candidate || state.Role == core.Leader
+		if voters.Has(n.ID()) && campaignsOrLeads && state.Term == term {
 			return false
 		}
 	}
-	return !membership.IsMajority(undecided(c, term), voters)
+	return !membership.IsMajority(notYetVoted(c, term), voters)
 }
 
 // record notes the start of a campaign. A win starts the count again.

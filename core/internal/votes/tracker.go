@@ -60,8 +60,8 @@ func givesUp(fx core.StateChanged) bool {
 	return fx.Before.Role == core.Candidate && (fx.After.Term != fx.Before.Term || !continues)
 }
 
-// undecided returns the nodes that still have their vote for a term. A crash undoes a vote that was not on disk yet.
-func undecided(c *core.Cluster, term core.Term) (nodes nodeset.Set) {
+// notYetVoted returns the nodes that still have their vote for a term. A crash undoes a vote that was not on disk yet.
+func notYetVoted(c *core.Cluster, term core.Term) (nodes nodeset.Set) {
 	for _, n := range c.Nodes() {
 		vote := n.Disk().Vote()
 		if n.Up() {
