@@ -8,9 +8,10 @@ import (
 	"glassraft/core"
 )
 
-// This file follows each request to its latest attempt.
+// This file links each attempt to its retry, so that callers can find the latest attempt at a request.
 
-// onClientSent records an attempt of a simulated client. Its retries are one request even without a session.
+// onClientSent records an attempt of a simulated client. All attempts at one operation of the client are linked as
+// retries, even if the client has no session.
 func (l *Ledger) onClientSent(c *core.Cluster, fx *core.ClientSent) {
 	if l.clients == nil {
 		l.clients, l.began = map[core.ClientID]serial{}, map[core.ClientID]int{}
@@ -18,7 +19,7 @@ func (l *Ledger) onClientSent(c *core.Cluster, fx *core.ClientSent) {
 	if fx.Attempt == 1 {
 		l.began[fx.Client] = c.Events()
 	}
-	if fx.Handle == (core.HandleID{}) { // No node has taken it.
+	if fx.Handle == (core.HandleID{}) { // No node has received it.
 		return
 	}
 	l.begin(c, fx.Node, fx.Client)
@@ -39,12 +40,12 @@ func (l *Ledger) onClientDone(fx *core.ClientDone) {
 
 func (a *Attempt) markAsRetryOf(earlier *Attempt) {
 	a.Retries, earlier.nextRetry = earlier.Retries+1, a.serial
-	if earlier.Result.Outcome != core.Answered { // After an answer, a new time starts.
+	if earlier.Result.Outcome != core.Answered { // A retry after an answer counts as a first attempt.
 		a.FirstAsked = cmp.Or(earlier.FirstAsked, earlier.Asked)
 	}
 }
 
-// Last returns the latest attempt at the request of an attempt.
+// Last returns the latest attempt at the same request as a.
 func (l *Ledger) Last(a Attempt) Attempt {
 	for a.nextRetry != 0 {
 		a = l.attempts.Get(a.nextRetry)
@@ -63,7 +64,7 @@ func (l *Ledger) Newest() iter.Seq[Attempt] {
 	}
 }
 
-// LastActive returns the attempt that has begun or ended last, or zero.
+// LastActive returns the attempt that most recently began or ended, or zero.
 func (l *Ledger) LastActive() Attempt { return l.attempts.Get(l.lastActive) }
 
 // AttemptIn returns the attempt for which an entry was made, or zero.

@@ -14,23 +14,23 @@ import (
 	"glassraft/fsm"
 )
 
-// Ledger records the requests of a run. The zero value is that of a run without events.
+// Ledger records the requests of a run. The zero value is ready for a new run.
 type Ledger struct {
-	attempts paged.Array[Attempt] // by serial
+	attempts paged.Array[Attempt] // indexed by serial
 	latest   serial
-	serials  [core.NodesMax + 1]paged.Array[serial] // by the node and the number of a handle
+	serials  [core.NodesMax + 1]paged.Array[serial] // indexed by a handle's Node and Seq
 	sessions map[string]session                     // by client
 	slots    paged.Array[slot]                      // by log index
 	machines [core.NodesMax + 1]machine
 
 	clients    map[core.ClientID]serial // the latest attempt at each simulated client's current operation
-	began      map[core.ClientID]int    // the event in which each simulated client began that operation
-	lastActive serial                   // the attempt that has begun or ended last
+	began      map[core.ClientID]int    // the event in which each simulated client began its current operation
+	lastActive serial                   // the attempt that most recently began or ended
 
 	firstCommitted, committed core.Index // the lowest and the highest index that a leader has committed
 
-	applied   core.LogID  // the highest entry that any node has applied, except for the abandoned nodes
-	abandoned nodeset.Set // the nodes that a forced new cluster has left behind: their logs and its log are unrelated
+	applied   core.LogID  // the highest entry that any node has applied, not counting abandoned nodes
+	abandoned nodeset.Set // nodes left out of a forced new cluster; their logs are unrelated to its log
 }
 
 // serial numbers the attempts of a run from 1.
@@ -43,34 +43,37 @@ type Attempt struct {
 	Kind   core.EventKind
 	Text   string // as in core.Handle.Request
 
-	Asked      int // the event that brought it
-	FirstAsked int // the event of the first attempt at the same request, even if no node took that; 0 means Asked
-	Retries    int // the earlier attempts at the same request
+	Asked int // the number of the event in which the node received the attempt
+	// FirstAsked is the event of the first attempt at the same request, even if no node received that attempt. A retry
+	// after an answer counts as a first attempt. 0 means the same as Asked.
+	FirstAsked int
+	Retries    int // the number of earlier attempts at the same request
 
 	Result core.Result
-	Ended  int // the event that brought the result
+	Ended  int // the number of the event in which the attempt got its result
 	// ClientOutcome is how a simulated client's operation has ended, if this was its last attempt.
 	ClientOutcome core.Outcome
 
-	Entries []Entry // in the order in which leaders appended them; only the first is answered
-	// Confirmed reports that the node knows which index a read needs.
+	Entries []Entry // in the order in which leaders appended them; the client is answered only for the first
+	// Confirmed reports that the asked node has received the ReadState of a read, and so knows the read index.
 	Confirmed bool
-	// Unchecked reports that a read has reached a leader that asks no majority to confirm it.
+	// Unchecked reports that a read has reached a leader that serves it without confirming its leadership with a
+	// majority.
 	Unchecked bool
-	Own       OwnCopy // of a read
+	Own       OwnCopy // set only for a read
 
 	serial            serial
-	sibling           serial // the next in the ring of all attempts at the same request
-	previousInSession serial // the previous attempt with the same session, if any
-	nextRetry         serial // the retry that has followed it, if any
+	sibling           serial // the next attempt in the circular list of siblings
+	previousInSession serial // the previous attempt in the same client's session, or 0
+	nextRetry         serial // the attempt that retried this one, or 0
 }
 
 // Entry is a log entry that a leader has made for an attempt.
 type Entry struct {
 	core.LogID
 	Leader  core.NodeID
-	Applied bool // by any node
-	Void    bool // it was applied without effect: the session skipped it, or raft had emptied the change
+	Applied bool // at least one node has applied it
+	Void    bool // applied without effect: skipped as a repeated or stale request, or a change that raft emptied
 
 	write string // the text of a write; empty for a membership change
 }
@@ -83,22 +86,22 @@ func (a Attempt) Entry() Entry {
 	return a.Entries[0]
 }
 
-// session finds the earlier attempts of a client.
+// session is the head of the list of a client's attempts, which continues in Attempt.previousInSession.
 type session struct {
 	latest  serial
-	highest uint64 // sequence number
+	highest uint64 // the highest sequence number so far
 }
 
 // slot is what happened at one index of the log.
 type slot struct {
-	attempts             []serial  // those with an entry here, oldest first
+	attempts             []serial  // the attempts that have had an entry here, oldest first
 	term                 core.Term // of the entry that was applied here last
 	committedTerm        core.Term // of the entry that a leader has committed here
 	appliedBy, skippedBy nodeset.Set
 }
 
-// Clone returns an independent ledger that has seen the same events. The two share the slices in attempts and slots, so those are
-// never changed in place.
+// Clone returns an independent ledger that has seen the same events. Both ledgers share the slices inside each Attempt
+// and slot, so those slices must never be changed in place.
 func (l *Ledger) Clone() Ledger {
 	c := *l
 	c.attempts = l.attempts.Clone()
@@ -187,7 +190,7 @@ func (l *Ledger) begin(c *core.Cluster, id core.NodeID, client core.ClientID) {
 		a.Own = l.ownCopy(c, node, a.Text)
 		a.Unchecked = node.IsLeader() && skipsReadMajority(node)
 	}
-	_, isKV := node.Machine().(*fsm.KV) // To another machine, "@" may mean anything.
+	_, isKV := node.Machine().(*fsm.KV) // In a user's state machine, "@" need not start a session.
 	if isKV && a.Kind == core.KindPropose && strings.HasPrefix(a.Text, "@") {
 		l.joinSession(a)
 	}
@@ -218,7 +221,8 @@ func (l *Ledger) joinSession(a *Attempt) {
 	}
 }
 
-// isSameRequest reports whether the text of a request from the same client has the same number and command, however it is spelt.
+// isSameRequest reports whether text, a request from the same client, has the same sequence number and command as
+// request. It compares the parsed commands, so their spelling may differ.
 func isSameRequest(request fsm.Request, text string) bool {
 	other, _ := fsm.ParseRequest([]byte(text)) // Only valid requests have a session.
 	if other == request || other.Sequence != request.Sequence {
@@ -249,7 +253,7 @@ func (l *Ledger) onApplied(fx *core.Applied) {
 		return
 	}
 	at := l.slots.At(uint64(id.Index))
-	mayBeNewEntry := at.term != id.Term || len(at.attempts) > 1 // With a rule switched off, two entries can have one id.
+	mayBeNewEntry := at.term != id.Term || len(at.attempts) > 1 // In an unsound run, two entries can share an id.
 	at.term = id.Term
 	at.appliedBy = at.appliedBy.With(fx.Node)
 	at.skippedBy = at.skippedBy.Without(fx.Node)
@@ -276,15 +280,15 @@ func (a *Attempt) markApplied(id core.LogID, fx *core.Applied) {
 	a.Entries[i].Void = isEmptied || fx.SkippedBySequence > 0
 }
 
-// onReadIndexSent records whether a leader has asked a majority about a read that was forwarded to it.
+// onReadIndexSent marks a forwarded read as Unchecked if the leader has answered it without asking a majority.
 func (l *Ledger) onReadIndexSent(leader *core.Node, id core.HandleID) {
 	if id.Node != 0 && !l.Attempt(id).Confirmed && skipsReadMajority(leader) {
 		l.edit(id).Unchecked = true
 	}
 }
 
-// skipsReadMajority reports whether a leader serves reads without a majority. With a single voter, the library asks nobody,
-// even if that voter is another node.
+// skipsReadMajority reports whether a leader serves reads without hearing from a majority. If there is a single voter,
+// etcd/raft asks nobody, even if that voter is not the leader itself.
 func skipsReadMajority(n *core.Node) bool {
 	members := n.Membership()
 	skipsLoneVoter := len(members.Voters) == 1 && !members.Joint() && members.Voters[0] != n.ID()
@@ -294,14 +298,15 @@ func skipsReadMajority(n *core.Node) bool {
 func (l *Ledger) onReadConfirmed(node *core.Node, context []byte) {
 	if id := readOfContext(context); id.Node == node.ID() {
 		a := l.edit(id)
-		if !a.Confirmed && node.IsLeader() && skipsReadMajority(node) { // It may have forwarded the read before it won.
+		if !a.Confirmed && node.IsLeader() && skipsReadMajority(node) { // It may have won since it forwarded the read.
 			a.Unchecked = true
 		}
 		a.Confirmed = true
 	}
 }
 
-// readOfContext returns the read that a context identifies, or zero. Package core only parses the contexts of messages.
+// readOfContext returns the read that a ReadIndex context identifies, or zero. It wraps the context in a message,
+// because package core can only parse a context that is inside one.
 func readOfContext(context []byte) core.HandleID {
 	return readOfMessage(&raftpb.Message{Type: raftpb.MsgReadIndex.Enum(), Entries: []*raftpb.Entry{{Data: context}}})
 }
@@ -336,8 +341,9 @@ func (l *Ledger) At(index core.Index) (list []Attempt) {
 	return list
 }
 
-// Skipped reports whether a node's state machine skipped the entry at an index. If the node only has the entry's effects from
-// another node's disk, that one's machine counts.
+// Skipped reports whether a node's state machine skipped the entry at an index as a repeated or stale request. If the
+// node never applied that index itself, for example because it installed a snapshot, Skipped reports whether any node
+// skipped it.
 func (l *Ledger) Skipped(node core.NodeID, index core.Index) bool {
 	at := l.slots.Get(uint64(index))
 	if at.appliedBy.Has(node) {
@@ -346,7 +352,7 @@ func (l *Ledger) Skipped(node core.NodeID, index core.Index) bool {
 	return at.skippedBy != 0
 }
 
-// Replaced reports whether the entry that was applied last at an entry's index is another one.
+// Replaced reports whether a different entry was the last to be applied at id's index.
 func (l *Ledger) Replaced(id core.LogID) bool {
 	term := l.slots.Get(uint64(id.Index)).term
 	return term != 0 && term != id.Term

@@ -6,16 +6,17 @@ import (
 	"glassraft/core"
 )
 
-// machine records which entries a node's state machine holds.
+// machine records which log entries a node's state machine has applied.
 type machine struct {
 	highest core.Index   // the highest index that it has applied or restored
-	missed  []core.Index // the entries that it has refused or never got, and so lacks; in order, and never changed in place
+	missed  []core.Index // indexes that it has refused or was never given; sorted, and never changed in place
 }
 
 // start records the state with which a node's machine begins.
 func (m *machine) start(n *core.Node) {
 	m.highest = n.Applied()
-	if stateMachine := n.Machine(); stateMachine != nil && n.Options().Breaks.Has(core.BreakAppliedUnsetGuarded) { // That driver's applied index is too low.
+	// With this injected driver bug, the node's applied index is lower than that of its state machine.
+	if stateMachine := n.Machine(); stateMachine != nil && n.Options().Breaks.Has(core.BreakAppliedUnsetGuarded) {
 		m.highest = max(m.highest, core.Index(stateMachine.LastApplied()))
 	}
 	kept, _ := slices.BinarySearch(m.missed, m.highest+1)

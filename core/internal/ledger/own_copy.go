@@ -10,11 +10,11 @@ import (
 	"glassraft/fsm"
 )
 
-// OwnCopy is what a node's own state machine held for a key when the node was asked to read it.
+// OwnCopy is the value that a key had in the asked node's own state machine when a read of that key arrived.
 type OwnCopy struct {
 	Value string
 	Found bool
-	Stale bool // another value had been committed by then
+	Stale bool // the committed log already had a different value for the key
 }
 
 // onStateChanged records the entries that a leader has just committed.
@@ -51,7 +51,7 @@ func (l *Ledger) ownCopy(c *core.Cluster, node *core.Node, key string) (own OwnC
 	return own
 }
 
-// peek is like Node.Get, but ignores a panic. The node reports that itself, if it gets to answer the read.
+// peek is like Node.Get, but ignores a panic of the state machine. The node reports the panic if it serves the read.
 func peek(node *core.Node, key string) (value string, found bool) {
 	defer func() { _ = recover() }()
 	return node.Get(key)
@@ -68,7 +68,7 @@ func (l *Ledger) committedValue(kv *fsm.KV, key string) (value string, found boo
 		}
 	}
 	mayNameKey := func(write string) bool { return strings.Contains(write, key) || strings.Contains(write, `\`) }
-	if slices.ContainsFunc(writes, mayNameKey) { // Most reads are spared the copy.
+	if slices.ContainsFunc(writes, mayNameKey) { // This check saves most reads from cloning kv.
 		kv = kv.Clone().(*fsm.KV)
 		for _, write := range writes {
 			_, _ = kv.Apply(kv.LastApplied()+1, []byte(write)) // It fails only for an old index.
