@@ -14,12 +14,13 @@ import (
 	"glassraft/fsm"
 )
 
-// answerJudge checks the answers to retries, and all other answers against Spec.Model.
+// answerJudge checks that a retry gets the same answer as the original request, and checks all other answers against
+// Spec.Model.
 //
-// It doesn't search for an order of the requests, because the log is one. A machine sees nothing but the log, and
-// clients that each wait for the previous answer could have made the same log. So a correct machine's answers
-// fit the model in that order. This way no history is too hard to decide, and the model never has to guess the
-// answer to a request that is in doubt.
+// Unlike a linearizability checker, it doesn't search for an order of the requests, but uses the order of the log. A
+// machine sees only the log, and a client that waits for each answer before its next request could have produced the
+// same log. So a correct machine's answers must fit the model in log order. As a result, no history is too hard to
+// decide, and the model never has to guess an answer that the client didn't receive.
 type answerJudge struct {
 	operations      []porcupine.Operation // the requests in the order of the log, without retries
 	retry           appliedRequest        // the latest retry; zero if there was none
@@ -27,7 +28,7 @@ type answerJudge struct {
 	first           map[session.ID]appliedRequest
 	highestSequence map[string]uint64 // the highest sequence number of each client
 	ended           bool              // the model can't follow the log any further
-	state           any               // the model's state after all operations, which saves replaying them; nil if it is not known
+	state           any               // the model's state after all operations, cached to avoid a replay; nil if unknown
 }
 
 func newAnswerJudge() answerJudge {
@@ -56,17 +57,17 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 		first, isRetry := j.first[s]
 		isStale := s.Sequence < j.highestSequence[s.Client]
 		switch {
-		case isRetry && !spec.Retries: // The machine need not know sessions, so it may or may not execute the request again.
+		case isRetry && !spec.Retries: // The machine may not support sessions, so it may execute the request again.
 			j.ended = true
 			return finding{}
 		case isRetry && !isStale && request.response != first.response:
 			before, now := answer{response: first.response}, answer{response: request.response}
 			return newFinding(FaultRetry, answerChanged, "%q is answered with %v at index %d, and with %v at index %d.",
 				request.text, before, first.index, now, request.index)
-		case isRetry: // nobody waits for the answer to a stale one
+		case isRetry: // either the answer matches, or the client has moved on and doesn't wait for it
 			j.retry = request
 			return finding{}
-		case isStale: // the machine may execute it or not, and only an error tells which
+		case isStale: // the client has moved on; only an error shows that the machine didn't execute the request
 			j.ended = request.response.Status != fsm.StatusError
 			return finding{}
 		}
@@ -92,7 +93,7 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 }
 
 // read judges the answer to a read through ReadIndex. It returns the length of the shortest prefix of the log that
-// explains the answer, and contains everything that was confirmed before the read began.
+// explains the answer. The prefix must include everything that was acknowledged before the read began.
 func (j *answerJudge) read(spec *Spec, read pendingRead, response fsm.Response) (int, finding) {
 	command := readCommand(read.key)
 	if j.ended || !spec.hasModel() || !spec.expects(command) {
@@ -116,7 +117,7 @@ func (j *answerJudge) read(spec *Spec, read pendingRead, response fsm.Response) 
 // readCommand returns the model's input for a read through ReadIndex.
 func readCommand(key string) string { return fsm.Command{Verb: fsm.Get, Key: key}.String() }
 
-// expects reports whether a command is one that the model must expect.
+// expects reports whether the model has to understand a command: it is in Spec.Requests, or that list is empty.
 func (s *Spec) expects(command string) bool {
 	return len(s.Requests) == 0 || slices.Contains(s.Requests, command)
 }

@@ -14,10 +14,11 @@ func (s *Spec) OnlyRequests() bool {
 	return s != nil && len(s.Requests) > 0 && (s.hasModel() || s.Retries)
 }
 
-// Adapt returns the event, or one that suits the machine in place of a proposal or a read.
+// Adapt rewrites a random proposal or read so that it uses Spec.Requests, if OnlyRequests is true. It returns other
+// events unchanged.
 //
-// With Spec.Retries, a few clients each propose their next request until a node has applied it. Then they may
-// propose it again, like a client whose answer was lost.
+// With Spec.Retries, it simulates a few clients with sessions. Each client keeps proposing its next request until a
+// node has applied it. After that it sometimes proposes the request again, like a client whose answer was lost.
 func (m *Checker) Adapt(e core.Event, seed uint64, c *core.Cluster) core.Event {
 	if m == nil || !m.OnlyRequests() {
 		return e
@@ -53,7 +54,8 @@ func (m *Checker) Adapt(e core.Event, seed uint64, c *core.Cluster) core.Event {
 		return proposal
 	}
 	s.Sequence++
-	// The request depends only on its session, so a client that proposes it again sends the same text.
+	// The command depends only on the seed, the client and the sequence number, so a repeated proposal has the same
+	// text.
 	chosen := core.Draw(seed, drawMachineRequest, s.Sequence, client+1) % uint64(len(m.Requests))
 	proposal.Request = s.Request(m.Requests[chosen])
 	return proposal
@@ -65,7 +67,8 @@ func KeyOfRead(request string) (key string, isRead bool) {
 	return command.Key, err == nil && command.Verb == fsm.Get && command.Key != ""
 }
 
-// listedKey returns a key that Spec.Requests read in place of one that they don't, if they read any.
+// listedKey returns key if the model expects a read of it. Otherwise it returns the key of the first read in
+// Spec.Requests, or key if there is none.
 func (s *Spec) listedKey(key string) string {
 	if s.expects(readCommand(key)) {
 		return key
@@ -78,7 +81,7 @@ func (s *Spec) listedKey(key string) string {
 	return key
 }
 
-// newestLeader returns the leader of the highest term among the nodes that take requests, or nil.
+// newestLeader returns the leader with the highest term, or nil. It ignores frozen nodes, which accept no requests.
 func newestLeader(c *core.Cluster) (leader *core.Node) {
 	for _, n := range c.Nodes() {
 		if n.IsLeader() && !n.Frozen() && (leader == nil || n.State().Term > leader.State().Term) {
@@ -88,11 +91,12 @@ func newestLeader(c *core.Cluster) (leader *core.Node) {
 	return leader
 }
 
-// drawMachineRequest is far from the other streams of a run's draws.
+// drawMachineRequest selects this package's stream of random numbers in core.Draw. It is large so that it can't collide
+// with a run's other streams.
 const drawMachineRequest uint64 = 1 << 40
 
-// Renumbered returns the inputs with each client's sequence numbers counting from 1 without gaps, as a machine may
-// demand.
+// Renumbered returns a copy of the inputs in which each client's sequence numbers count from 1 without gaps, because a
+// machine may require that.
 func Renumbered(inputs []Input) []Input {
 	inputs = slices.Clone(inputs)
 	numbers, counts := map[session.ID]uint64{}, map[string]uint64{}

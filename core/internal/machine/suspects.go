@@ -2,9 +2,11 @@ package machine
 
 import "glassraft/core"
 
-// Suspects reports whether the proposals and reads among some events may show a bug in a new machine. It needs no node and has
-// only one twin, so it is much faster than a run. It proves nothing: a run must confirm the bug. It compares no snapshots
-// if the checker's own run couldn't. The checker must not be nil.
+// Suspects applies the proposals and reads among events to new machines, and reports whether they seem to reveal a bug.
+// It needs no node and has only one twin, so it is much faster than a run, but a run must confirm the bug.
+//
+// If needsSnapshots is true, a failure to take a snapshot counts as a bug. Suspects doesn't compare states if the
+// checker's own run couldn't (Gaps.Uncompared). The checker must not be nil.
 func (m *Checker) Suspects(events []core.Event, needsSnapshots bool) bool {
 	reference, twin, retired := m.Create(), m.Create(), m.Create()
 	judge := newAnswerJudge()
@@ -15,7 +17,7 @@ func (m *Checker) Suspects(events []core.Event, needsSnapshots bool) bool {
 			return !needsSnapshots
 		}
 		twin, retired = retired, twin
-		if index%(3*twinRequestsMax) == 0 { // Every third twin is new, and the others are behind.
+		if index%(3*twinRequestsMax) == 0 { // Every third twin is a new machine; the others restore over an old state.
 			twin = m.Create()
 		}
 		if restoreOn(twin, snapshot) != nil || twin.LastApplied() != reference.LastApplied() {

@@ -12,13 +12,15 @@ import (
 	"glassraft/fsm"
 )
 
-// After each request, the reference takes a snapshot, and two twins restore it: a new machine, and one that is a
-// request behind. The twins then get the following requests, and must behave like the nodes.
+// After each request, the reference takes a snapshot, and two new twins restore it: an empty machine, and a machine
+// that is one request behind. The twins then get the following requests, and must answer them as the nodes do.
 //
-// Different answers prove a fault, and so do different values of LastApplied or Spec.State. Different snapshots don't:
-// they may hold a timestamp, a node's own statistics, or a map in any order. keepsLeftovers has the one exception.
+// Different answers prove a fault, and so do different values of LastApplied or Spec.State. Different snapshots don't,
+// because they may contain a timestamp, a node's own statistics, or a map in random order. keepsLeftovers handles the
+// one exception.
 
-// twinRequestsMax is the number of requests for which a twin is kept. It makes the work linear in a run's length.
+// twinRequestsMax is the number of requests after which a twin is dropped. This limit keeps the work linear in the
+// length of a run.
 const twinRequestsMax = 16
 
 // twin is a machine that has restored a snapshot of the reference.
@@ -26,10 +28,10 @@ type twin struct {
 	machine       fsm.StateMachine
 	position      int        // the number of requests in the snapshot
 	index         core.Index // the snapshot's index
-	appliedBefore core.Index // the index that the machine had applied before; 0 for a new machine
+	appliedBefore core.Index // the machine's applied index before the restore; 0 for a new machine
 }
 
-// differs returns the finding that the twin does something that the format describes.
+// differs returns a finding about the twin. format and args describe what the twin did wrong.
 func (t twin) differs(format string, args ...any) finding {
 	what := fmt.Sprintf(format, args...)
 	if t.appliedBefore == 0 {
@@ -65,7 +67,7 @@ func (m *Checker) experiment() finding {
 	if position > 1 {
 		m.log[position-2].snapshot = nil
 	}
-	if request.snapshot == nil { // the engine reports that if a node needs the snapshot
+	if request.snapshot == nil { // Snapshot failed; the simulator reports the failure when a node needs a snapshot
 		m.uncompared = m.uncompared || m.State == nil
 		return finding{}
 	}
@@ -78,8 +80,8 @@ func (m *Checker) experiment() finding {
 	return m.addTwin(behind, m.log[position-2].index)
 }
 
-// addTwin restores the latest snapshot on a machine that has applied the log up to the index held, and compares the
-// result with the reference.
+// addTwin restores the latest snapshot on a machine that has applied the log up to the index appliedBefore, and
+// compares the result with the reference.
 func (m *Checker) addTwin(machine fsm.StateMachine, appliedBefore core.Index) finding {
 	last := m.log[len(m.log)-1]
 	t := twin{machine: machine, position: len(m.log), index: last.index, appliedBefore: appliedBefore}
@@ -107,16 +109,18 @@ func (m *Checker) addTwin(machine fsm.StateMachine, appliedBefore core.Index) fi
 	return finding{}
 }
 
-// keepsLeftovers reports whether the snapshots alone show that Restore keeps what the last request removed. It
-// returns the snapshot of a machine that has kept it, and the snapshot that this machine restored. That takes:
+// keepsLeftovers reports whether the snapshots alone prove that Restore merges into the old state, and so keeps data
+// that the last request removed. If so, want is the snapshot that a machine restored, and got is that machine's own
+// snapshot afterwards. All of these conditions must hold:
 //
-//   - A new machine gives back the very bytes that it restored. So they hold nothing of one node's own.
-//   - A machine that is one request behind gives back more bytes. So they aren't only in another order.
-//   - If it and the original then apply that request, their snapshots are equal. So the surplus is what the request
-//     removes, and no record of the restore.
-//   - All these bytes are the same each time. So neither a clock nor a map's order decides them.
+//   - A new machine that restores the snapshot produces exactly the same bytes. So snapshots contain no per-node data.
+//   - A machine that is one request behind produces a longer snapshot after the restore. So the difference is not just
+//     one of order.
+//   - After that machine and the original both apply the last request again, their snapshots are equal. So the extra
+//     bytes are what the request removes, and not a record of the restore.
+//   - Every repetition produces the same bytes. So they don't depend on a clock or on a map's iteration order.
 func (m *Checker) keepsLeftovers() (got, want string, keeps bool) {
-	const repetitions = 200 // a small map of Go keeps its order seven times out of eight
+	const repetitions = 200 // a small Go map iterates in the same order seven times out of eight
 	again := m.log[len(m.log)-1]
 	again.index++
 	if s, command := session.Cut(again.text); s.Client != "" {
@@ -159,11 +163,11 @@ func (m *Checker) compareReads(key string) finding {
 	return finding{}
 }
 
-// determinismReplays is the number of machines that must agree before a difference is put down to anything else.
+// determinismReplays is the number of replays that must agree before a machine is considered deterministic.
 const determinismReplays = 100
 
-// checkDeterminism applies the log to new machines again and again, and compares them with the first. If the latest
-// input is a read, they answer that, too.
+// checkDeterminism replays the log on the given number of new machines, and compares each with the first. If the latest
+// input is a read, it also compares their answers to that read.
 func (m *Checker) checkDeterminism(replays int) finding {
 	disagree := func(format string, args ...any) finding {
 		return newFinding(FaultNotDeterministic, notDeterministic, "two new machines apply the same entries, and "+format, args...)
@@ -198,8 +202,9 @@ func (m *Checker) checkDeterminism(replays int) finding {
 	return finding{}
 }
 
-// checkRepeatable returns a finding of its own if the experiments don't fail alike when they are repeated. Chance that
-// is too rare for checkDeterminism then explains f as well as a bug in Snapshot or Restore does.
+// checkRepeatable repeats the experiments twice, if f blames Snapshot or Restore. Unless both repetitions fail at the
+// same input, it returns a finding of nondeterminism, because randomness that is too rare for checkDeterminism to catch
+// could have caused f. Otherwise it returns the zero finding.
 func (m *Checker) checkRepeatable(f finding) finding {
 	if f.fault != FaultSnapshot && f.fault != FaultRestore {
 		return finding{}
@@ -229,7 +234,7 @@ func (m *Checker) repeatExperiments() int {
 	return -1
 }
 
-// replay returns a new machine that has applied the first requests of the log.
+// replay returns a new machine that has applied the log up to a position.
 func (m *Checker) replay(position int) fsm.StateMachine {
 	machine := m.Create()
 	for _, request := range m.log[:position] {
@@ -244,7 +249,7 @@ type answer struct {
 	failure  string
 }
 
-// String quotes each value once, and no status, so that the value "ok" differs from the status ok.
+// String quotes values but not statuses, so that the value "ok" can be told from the status ok.
 func (a answer) String() string {
 	switch r := a.response; {
 	case a.failure != "":
@@ -312,7 +317,7 @@ func catchPanic(method func() error) (err error) {
 	return method()
 }
 
-// quoteDifference quotes two texts. It cuts long ones down to the part around their first difference.
+// quoteDifference quotes two strings. It cuts long ones down to the part around their first difference.
 func quoteDifference(a, b string) (string, string) {
 	const bytesMax, bytesBefore = 160, 40
 	from := 0
