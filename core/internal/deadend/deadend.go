@@ -6,23 +6,23 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// Kind says which dead end a cluster is in.
+// Kind says which dead end a cluster is in. Node and Others below are the fields of DeadEnd.
 type Kind uint8
 
 const (
 	None             Kind = iota
-	LongestAtRemoved      // Node has been removed or demoted, and refuses the shorter logs of Others
-	LongestAtLearner      // Node doesn't know of its promotion, and refuses the shorter logs of Others
-	AheadInTerms          // Others could win, but Node doesn't know them, and its term is at least as high
-	UnevenTimeouts        // Others could win, but the campaigns of Node restart their timers
-	LaterTerm             // Node ignores the leader. It asks Others for votes, but no node that follows the leader hears that
+	LongestAtRemoved      // Node was removed or demoted, and refuses its vote to Others, whose logs are shorter
+	LongestAtLearner      // Node doesn't know of its promotion, and refuses its vote to Others for the same reason
+	AheadInTerms          // Others need Node's vote, but it doesn't know them, and campaigns in terms at least as high
+	UnevenTimeouts        // Others could win, but Node's campaigns keep restarting their election timers
+	LaterTerm             // Node ignores the leader, and its vote requests to Others never bring its term to the leader
 	MixedCheckQuorum      // Node ignores the leader, and Others ignore its vote requests because of their leases
 )
 
 // DeadEnd names a dead end and the nodes in it. The zero value means that there is none.
 type DeadEnd struct {
 	Kind   Kind
-	Node   core.NodeID // the node that is in the way
+	Node   core.NodeID // the node that causes the dead end
 	Others nodeset.Set // see Kind; may be empty
 }
 
@@ -33,7 +33,7 @@ func isVoter(n *core.Node) bool { return membership.IsVoter(n.Membership(), n.ID
 
 func isRunning(n *core.Node) bool { return n.Up() && !n.Frozen() }
 
-// nodesWhere returns the nodes that run and match.
+// nodesWhere returns the running nodes that match a predicate.
 func nodesWhere(c *core.Cluster, matches func(*core.Node) bool) (nodes nodeset.Set) {
 	for _, n := range c.Nodes() {
 		if isRunning(n) && matches(n) {
@@ -43,10 +43,11 @@ func nodesWhere(c *core.Cluster, matches func(*core.Node) bool) (nodes nodeset.S
 	return nodes
 }
 
-// nodeOf returns a node that exists.
+// nodeOf returns the node with an id, which must exist.
 func nodeOf(c *core.Cluster, id core.NodeID) *core.Node { return c.Nodes()[id-1] }
 
-// connectedTo returns the nodes that run and can exchange messages with a node, which is one of them.
+// connectedTo returns the running nodes that can exchange messages with n in both directions, including n if it is
+// running.
 func connectedTo(c *core.Cluster, n *core.Node) nodeset.Set {
 	carries := func(from, to *core.Node) bool {
 		const everything = 1000

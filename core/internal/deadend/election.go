@@ -9,7 +9,8 @@ import (
 	"glassraft/core/internal/past"
 )
 
-// InElection returns the dead end that keeps every node of a cluster without a leader from being elected.
+// InElection returns the dead end that keeps a cluster without a leader from electing one. It returns the zero value if
+// it finds none, which includes the case that some contender is free to win.
 func InElection(c *core.Cluster) (end DeadEnd) {
 	contenders := Contenders(c)
 	if contenders == 0 {
@@ -23,7 +24,8 @@ func InElection(c *core.Cluster) (end DeadEnd) {
 			return DeadEnd{}
 		case own.Kind == end.Kind && own.Node == end.Node:
 			end.Others |= own.Others
-		case end.Kind == None || own.Kind == AheadInTerms: // If chance can free one contender, it can free the cluster.
+		// AheadInTerms takes precedence, because it can end by chance, and one free contender frees the cluster.
+		case end.Kind == None || own.Kind == AheadInTerms:
 			end = own
 		}
 	}
@@ -41,7 +43,7 @@ func supportersOf(c *core.Cluster, candidate *core.Node) nodeset.Set {
 	return connectedTo(c, candidate) & nodesWhere(c, func(n *core.Node) bool { return !n.DiskHangs() && !RefusesLog(n, last) })
 }
 
-// RefusesLog reports whether a voter refuses a candidate whose log ends with this entry.
+// RefusesLog reports whether a voter would refuse its vote to a candidate whose last entry has the given id.
 func RefusesLog(voter *core.Node, candidate core.LogID) bool {
 	last, without := past.LastID(voter), voter.Options().Without
 	switch {
@@ -56,7 +58,8 @@ func RefusesLog(voter *core.Node, candidate core.LogID) bool {
 // raisesTerms reports whether a node starts a new term each time it times out.
 func raisesTerms(n *core.Node) bool { return isVoter(n) && !n.Options().PreVote }
 
-// findAheadInTerms returns AheadInTerms if a contender needs votes from nodes that don't know it, and keep campaigning in terms at least as high.
+// findAheadInTerms returns AheadInTerms if the contender n needs votes from nodes whose configurations lack n, and that
+// keep campaigning in terms at least as high as n's.
 func findAheadInTerms(c *core.Cluster, n *core.Node) DeadEnd {
 	supporters := supportersOf(c, n) & votersOf(n).All()
 	ahead := supporters & nodesWhere(c, func(other *core.Node) bool {
@@ -69,8 +72,9 @@ func findAheadInTerms(c *core.Cluster, n *core.Node) DeadEnd {
 	return DeadEnd{AheadInTerms, ahead.IDs()[0], nodeset.Of(n.ID())}
 }
 
-// findUnevenTimeouts returns UnevenTimeouts if a node that can't win always times out before a contender does. Its vote request brings a new
-// term, and the library restarts the timer in each new term, even if it refuses the vote.
+// findUnevenTimeouts returns UnevenTimeouts if a node that can't win always times out before the contender n does. That
+// node's vote request starts a new term, and etcd/raft restarts n's election timer in each new term, even if n refuses
+// its vote.
 func findUnevenTimeouts(c *core.Cluster, n *core.Node, contenders nodeset.Set) DeadEnd {
 	if state := n.State(); state.Role != core.Follower || state.Leader != 0 {
 		return DeadEnd{}
@@ -87,7 +91,8 @@ func findUnevenTimeouts(c *core.Cluster, n *core.Node, contenders nodeset.Set) D
 	return DeadEnd{}
 }
 
-// findLongestAtNonVoter returns the dead end of a cluster without contenders, if a node that doesn't campaign has the log that could win.
+// findLongestAtNonVoter looks for a dead end in a cluster without contenders. It blames a node that doesn't campaign
+// because it doesn't count itself as a voter, but that refuses its vote to shorter logs, or has the longest log.
 func findLongestAtNonVoter(c *core.Cluster) DeadEnd {
 	best := LongestLog(c)
 	if blockers := nodesWhere(c, func(n *core.Node) bool { return !isVoter(n) && refusedBy(c, n) != 0 }); blockers != 0 {
@@ -103,8 +108,8 @@ func findLongestAtNonVoter(c *core.Cluster) DeadEnd {
 	return end
 }
 
-// refusedBy returns the voters that reach a majority, ask a node for its vote, and have too short a log to get it.
-// A node whose disk hangs can neither ask nor vote.
+// refusedBy returns the voters that are connected to a majority and would ask n for its vote, but whose logs are too
+// short to get it. A node whose disk hangs can neither campaign nor vote.
 func refusedBy(c *core.Cluster, n *core.Node) nodeset.Set {
 	working := nodesWhere(c, func(other *core.Node) bool { return !other.DiskHangs() })
 	return working & connectedTo(c, n) & nodesWhere(c, func(candidate *core.Node) bool {
@@ -114,12 +119,13 @@ func refusedBy(c *core.Cluster, n *core.Node) nodeset.Set {
 	})
 }
 
-// LongestLog returns the node that runs and has the most recent log, and among those has applied the most. It returns nil if none runs.
+// LongestLog returns the running node with the longest log, or nil if no node is running. Among equal logs, it prefers
+// the highest applied index.
 func LongestLog(c *core.Cluster) *core.Node {
 	return greatest(c, nodesWhere(c, isRunning), compareLogs)
 }
 
-// greatest returns the first of the nodes that no other one exceeds, or nil.
+// greatest returns the maximum of the nodes according to compare, or nil if there are none. The lowest id wins a tie.
 func greatest(c *core.Cluster, nodes nodeset.Set, compare func(a, b *core.Node) int) (best *core.Node) {
 	for id := range nodes.All() {
 		if n := nodeOf(c, id); best == nil || compare(n, best) > 0 {

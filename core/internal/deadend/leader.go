@@ -13,7 +13,8 @@ import (
 	"glassraft/core/internal/raftstate"
 )
 
-// Leader returns the node that runs and leads the highest term, or nil. A leader that is alone and needs others doesn't count.
+// Leader returns the running leader with the highest term, or nil. It ignores a leader that is connected to no other
+// node, unless that leader is a quorum by itself.
 func Leader(c *core.Cluster) *core.Node {
 	leaders := nodesWhere(c, func(n *core.Node) bool {
 		if !n.IsLeader() {
@@ -34,7 +35,8 @@ func HoldsLease(n *core.Node) bool {
 	return elapsed < n.Options().ElectionTick
 }
 
-// IgnoredLeader returns the dead end of a member that has a later term than the leader, if the leader will never hear of that term.
+// IgnoredLeader returns a dead end if member is in a later term than the leader and so ignores it, and the leader will
+// never learn of that term.
 func IgnoredLeader(c *core.Cluster, leader, member *core.Node) DeadEnd {
 	term := leader.State().Term
 	if member.State().Term <= term {
@@ -44,7 +46,8 @@ func IgnoredLeader(c *core.Cluster, leader, member *core.Node) DeadEnd {
 	if !followers.Has(member.ID()) {
 		return DeadEnd{}
 	}
-	// Follow the term from the member to each node that will learn it from a vote request.
+	// Trace how the later term spreads from the member through vote requests. There is no dead end if it gets to the
+	// leader, to a node that would reply to the leader's stale messages, or to a voter that follows a later leader.
 	var visited, leased nodeset.Set
 	for waiting := nodeset.Of(member.ID()); waiting != 0; waiting &^= visited {
 		n := nodeOf(c, waiting.IDs()[0])
@@ -70,7 +73,8 @@ func IgnoredLeader(c *core.Cluster, leader, member *core.Node) DeadEnd {
 	return DeadEnd{Kind: LaterTerm, Node: member.ID()}
 }
 
-// ReadAwaitsNobody reports whether a read waits at a leader that is a majority by itself, and that no other member can answer.
+// ReadAwaitsNobody reports whether a read is stuck at a leader that is a quorum by itself. etcd/raft counts a read's
+// confirmations only when a heartbeat response arrives, so the read is stuck if no other member can respond.
 func ReadAwaitsNobody(c *core.Cluster, leader *core.Node) bool {
 	if leader.UnconfirmedReads() == 0 {
 		return false
@@ -80,13 +84,15 @@ func ReadAwaitsNobody(c *core.Cluster, leader *core.Node) bool {
 	return answering == nodeset.Of(leader.ID()) && votersOf(leader).IsQuorum(answering)
 }
 
-// StaysJoint reports whether a leader should leave a joint configuration, but has no entry left to apply that would make it try.
+// StaysJoint reports whether a leader is stuck in a joint configuration that it should leave automatically. It proposes
+// to leave only when it applies an entry, and it has already applied its whole log.
 func StaysJoint(leader *core.Node) bool {
 	return leader.IsLeader() && leader.Membership().AutoLeave && leader.Applied() == past.LastID(leader).Index
 }
 
-// AwaitsDroppedChange reports whether a leader counts a membership change as pending that the size limit has dropped. The library
-// notes the change's index before it checks the limit, so that index is beyond the log, or another entry of this term has taken it.
+// AwaitsDroppedChange reports whether a leader still waits for a membership change that it dropped because of
+// MaxUncommittedEntriesSize. etcd/raft sets pendingConfIndex before it checks that limit. The index is then beyond the
+// end of the log, or a normal entry of the leader's term has taken it.
 func AwaitsDroppedChange(leader *core.Node) bool {
 	if !leader.IsLeader() || leader.Options().MaxUncommittedEntriesSize == 0 {
 		return false
