@@ -27,7 +27,7 @@ func (e expression) constantWarnings(negated bool) []string {
 // NeverHolds reports whether the condition is false in every cluster because of its constant comparisons.
 func (c Condition) NeverHolds() bool { return c.root.isAlways(false) }
 
-// isAlways reports whether the constant comparisons alone give the expression this result.
+// isAlways reports whether the expression's constant comparisons force it to have the given result.
 func (e expression) isAlways(result bool) bool {
 	switch e.connective {
 	case connectiveNone:
@@ -84,7 +84,7 @@ func (c comparison) constancy() (constancy, string) {
 	case !holds:
 		return neverTrue, why // A comparison with a missing value is false, too, so this one can never hold.
 	case c.left.selector.kind == noNode:
-		return alwaysTrue, why // subjects of the cluster are never missing
+		return alwaysTrue, why // subjects of the cluster are never missing in a real run
 	case c.left.isQuantified() && (c.left.subject.word == "up" || c.left.subject.word == "role"):
 		return trueIfAnyUp, why
 	}
@@ -96,8 +96,8 @@ func (o operand) isQuantified() bool {
 	return o.selector.kind == everyNode || o.selector.kind == anyNode
 }
 
-// constantIfDefined returns the result of a comparison that is the same in every cluster in which its
-// subjects have values. If the result depends on the cluster, why is empty.
+// constantIfDefined checks whether a comparison has the same result in every cluster, leaving missing values aside. If
+// so, it returns the result and the reason. Otherwise why is empty.
 func (c comparison) constantIfDefined() (holds bool, why string) {
 	left, right, quantified := c.left, c.right, c.left.isQuantified()
 	sameSides := right.subject == left.subject && right.selector == left.selector && right.argument == left.argument

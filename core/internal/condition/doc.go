@@ -1,11 +1,21 @@
 // Package condition parses and evaluates the conditions of scripts, searches and challenges. Users know them as
-// script.Condition, whose comment has the grammar. That type is defined as this package's [Condition], so the engine's
-// other packages can convert it to reach the methods that users don't need.
+// script.Condition, whose comment has the grammar. That type is defined as this package's [Condition], so other
+// packages under core can convert it to reach the methods that users don't need.
 //
-// The package runs nothing: it only looks at a frame, and at what a checker has found.
-//
-// Read condition.go (the syntax tree), parse.go and eval.go. To add a subject, add a row to subject_table.go.
+// The package doesn't advance a cluster. It reads a [Situation]: mainly a view.Frame, which is a description of the
+// cluster's state at one moment, and what the run's check.Checker has found.
 //
 //	c, err := condition.Parse("leader = S2 and S2.term >= 3")
 //	holds := c.Holds(condition.Situation{Frame: view.Capture(cluster)})
+//
+// # Terms
+//
+//   - A condition is one or more comparisons, combined with "and", "or" and "not".
+//   - A subject is a variable that a comparison can read. It belongs to the cluster (leaders) or to a node (S1.term),
+//     and may take an argument (S1.value(x)).
+//   - A selector is the part before the dot, which selects the nodes: S1, every, any or leader.
+//   - A value is missing if the subject is undefined at the moment, such as S1.applied while S1 is down. A comparison
+//     with a missing value is false. In contrast, none is an ordinary value.
+//
+// Read condition.go (the syntax tree), parse.go and eval.go. To add a subject, add a row to subject_table.go.
 package condition

@@ -2,7 +2,7 @@ package condition
 
 import "glassraft/core/internal/syntax"
 
-// Placeholder is a subject that has a single value, so that a text can show it: S1.term in "term {S1.term}".
+// Placeholder is a subject whose value is inserted into a text, such as S1.term in "term {S1.term}".
 type Placeholder struct{ operand operand }
 
 // String returns the subject as conditions write it.

@@ -16,8 +16,8 @@ type Required struct {
 	Denied     bool   // the comparison is negated, so it must not hold
 }
 
-// Required returns the comparisons that are necessary for the condition to hold, from left to right. It
-// omits the operands of an "or" and of a negated "and", because none of them is necessary by itself.
+// Required returns comparisons that are necessary for the condition to hold, from left to right. It doesn't look inside
+// an "or", whether negated or not, or inside a negated "and".
 func (c Condition) Required() []Required {
 	if !c.Stated() {
 		return nil
@@ -41,8 +41,8 @@ func (e expression) required(negated bool) []Required {
 	return nil
 }
 
-// LastNode returns the highest node that the condition names, such as S4 in "S4.up and
-// leader = S2". It returns 0 if the condition names none.
+// LastNode returns the highest node id that the condition names, such as S4 in "S4.up and leader = S2". It returns 0 if
+// the condition names no node.
 func (c Condition) LastNode() core.NodeID { return c.root.lastNode() }
 
 func (e expression) lastNode() (last core.NodeID) {
@@ -101,7 +101,6 @@ func (c Condition) Alternatives() (list []Condition) {
 // Reads returns the parts of a frame that the condition depends on.
 func (c Condition) Reads() hooks.Parts { return c.root.reads() }
 
-// reads returns the parts of a frame that the expression depends on.
 func (e expression) reads() (parts hooks.Parts) {
 	for _, o := range []operand{e.comparison.left, e.comparison.right} {
 		if o.subject != nil {
@@ -114,14 +113,14 @@ func (e expression) reads() (parts hooks.Parts) {
 	return parts
 }
 
-// AboutSafety reports whether the condition depends on the checks of Raft's guarantees.
+// AboutSafety reports whether the condition depends on the checks of safety properties.
 func (c Condition) AboutSafety() bool { return c.Mentions("safe", "violated") }
 
-// AboutRecovery reports whether the condition depends on a quiet phase.
+// AboutRecovery reports whether the condition depends on recovery.Check.
 func (c Condition) AboutRecovery() bool { return c.Mentions("recovers", "recovery") }
 
-// AboutSteps reports whether the condition depends on the checks of single steps: it names one of check.StepRules, or
-// counts violations of any kind.
+// AboutSteps reports whether the condition depends on the checks of check.StepRules, which examine each step of a node.
+// That is the case if it names one of those rules, or if it is about violations of any kind.
 func (c Condition) AboutSteps() bool { return c.Mentions("safe") || c.root.countsWrongSteps() }
 
 func (e expression) countsWrongSteps() bool {

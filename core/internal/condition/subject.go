@@ -28,15 +28,15 @@ func Subjects() []Subject {
 	return list
 }
 
-// subject defines one variable of conditions. It is a row of the table subjects, which the parser, the
-// evaluator and the reference share.
+// subject defines one variable of conditions. It is a row of the subjects table, which the parser, the evaluator and
+// the generated language reference share.
 type subject struct {
 	word             string
 	perNode          bool // the subject takes a node prefix, as in S1.term
 	argument         argumentKind
 	kind             valueKind
 	names            []string    // the possible values, for nameKind
-	includesDown     bool        // every and any include nodes that are down
+	includesDown     bool        // "every" and "any" include nodes that are down
 	matchesSubstring bool        // the operator = also matches a substring of the value
 	parts            hooks.Parts // the parts of the frame that read needs
 	meaning, example string      // as in Subject
@@ -129,8 +129,8 @@ func subjectNames(ofNode bool) []string {
 	return slices.Compact(words)
 }
 
-// Completions returns the subjects that can complete a word in a condition. Subjects of a node are
-// offered only if typed has a node prefix such as "S1.", which they then keep.
+// Completions returns the candidates for autocompleting the word typed. Subjects of a node are offered only if typed
+// has a selector such as "S1.", and are returned with that selector.
 func Completions(typed string) []string {
 	node, _, dotted := strings.Cut(typed, ".")
 	var words []string

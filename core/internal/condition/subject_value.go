@@ -25,8 +25,8 @@ func (s scope) valueOfKey() value {
 	return value{none: true}
 }
 
-// CheckValues returns an error if the condition has a value(KEY) that a running state machine can't answer. It then means nothing
-// whether the condition holds.
+// CheckValues returns an error if the condition uses value(KEY), and the state machine of a node that is up can't
+// supply the value. The result of Holds is then meaningless.
 func (c Condition) CheckValues(cluster *core.Cluster) error {
 	for _, key := range c.root.keys() {
 		for _, n := range cluster.Nodes() {
@@ -51,7 +51,7 @@ func (e *expression) keys() (keys []string) {
 	return keys
 }
 
-// machineValue returns the value of a key in a node's state machine, which needs a method Get or All like those of fsm.KV.
+// machineValue returns the value of a key in a node's state machine, which needs a Get or All method like fsm.KV's.
 func machineValue(n *core.Node, key string) (v value, err error) {
 	defer func() {
 		if r := recover(); r != nil {

@@ -18,7 +18,7 @@ type value struct {
 	none    bool     // the value is the keyword none instead of a text
 	list    []uint64 // a list of terms or node ids
 	missing string   // why the value is missing; empty if it is not
-	because string   // why the subject has this value, if its name doesn't say
+	because string   // an extra reason that Explain appends, such as why a recovery failed; usually empty
 
 	// runs is the run-length encoding of a log's terms. It is only expanded to compare it with a list
 	// or to print it.
