@@ -1,12 +1,13 @@
-// Package votes recognises split votes. Its Tracker gives two answers, because the word has two meanings here.
+// Package votes recognises split votes. The project uses that word in two senses, and a [Tracker] follows both.
 //
-// A Split is what core/history marks on the timeline, and what core/story tells. The votes of a term are split if nobody
-// has won it or still can, although rivals together got the votes of a majority. Rivals are nodes that were candidates
-// of the term at the same time. So campaigns that follow each other are no split vote, and neither are those of a
-// minority.
+// A [Split] is the narrow sense, which core/history marks on the timeline and core/story describes. Rivals are nodes
+// that were candidates in the same term at the same time. A term's votes are split if the rivals together got the votes
+// of a majority, but nobody has won the term or still can. So campaigns that don't overlap in time are not a split
+// vote, and neither are campaigns within a minority.
 //
-// A stalemate is what the script condition split-votes counts: any term with several candidates that nobody can win any
-// more. Scripts, challenges and saved searches depend on that count, so its meaning must not change.
+// A stalemate is the wide sense, which the split-votes condition of scripts counts: any term that had several
+// candidates, and that nobody can win any more. Scripts, challenges and saved searches depend on that count, so its
+// meaning must not change.
 //
 // Read tracker.go, then split.go and stalemate.go.
 package votes

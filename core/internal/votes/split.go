@@ -14,18 +14,18 @@ type Split struct {
 	Rivals []core.NodeID // sorted
 }
 
-// termsMax is the number of terms whose votes a Tracker remembers. To forget a term can hide its split
-// vote, but can't invent one: its votes are forgotten too, and a majority can't vote in it twice.
+// termsMax is the number of terms whose votes a Tracker remembers. Forgetting a term can hide its split vote, but can't
+// produce a false one: the term's votes are forgotten too, and a majority can't vote in it again.
 const termsMax = 16
 
-// recentElections holds each election at its term modulo termsMax.
+// recentElections is a ring buffer of elections, indexed by term modulo termsMax.
 type recentElections [termsMax]election
 
 // election is what is known about the election of one term.
 type election struct {
 	term   core.Term
 	rivals nodeset.Set              // the nodes that were candidates while another node was one
-	votes  [core.NodesMax + 1]uint8 // by voter: the candidate; 0: none
+	votes  [core.NodesMax + 1]uint8 // the candidate that each node voted for, or 0
 	winner uint8
 	split  bool
 }
@@ -80,7 +80,7 @@ func (e *election) isSplit(c *core.Cluster, candidate core.NodeID) bool {
 		}
 	}
 	voters, free := votersOf(c, candidate), notYetVoted(c, e.term)
-	if slices.ContainsFunc(forEach[:], voters.IsQuorum) { // One had enough votes, but they didn't arrive.
+	if slices.ContainsFunc(forEach[:], voters.IsQuorum) { // A rival got enough votes, but they didn't reach it.
 		return false
 	}
 	return voters.IsQuorum(forRivals&^free) && !voters.IsQuorum(free)

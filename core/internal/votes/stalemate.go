@@ -6,16 +6,16 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// stalemates counts the terms since the last win that had several candidates, and that nobody can win any more. Unlike
-// recentElections it forgets no term, because scripts state the count.
+// stalemates counts the stalemates since a node last won an election. Unlike recentElections, it forgets no term,
+// because scripts check the exact count.
 type stalemates struct {
 	total   int
 	newest  *contest
-	termMax core.Term // the highest term of any contest, which spares a new term the search
+	termMax core.Term // the highest term of any contest; find skips its search for a higher term
 }
 
-// contest holds the candidates of a term. Contests are immutable, so that copies of a Tracker can share them: a newer one
-// hides the older ones of its term.
+// contest holds the candidates of a term. Contests form an immutable linked list, so that copies of a Tracker can share
+// it. To update a contest, store prepends a new version, which shadows the old one.
 type contest struct {
 	term       core.Term
 	candidates nodeset.Set
@@ -43,8 +43,8 @@ func (s *stalemates) count(c *core.Cluster, effects core.Effects) {
 	}
 }
 
-// isUnwinnable reports whether no voter leads a term or is its candidate, and those that have not voted in it are not a
-// majority. It ignores the outgoing voters of a joint configuration.
+// isUnwinnable reports whether nobody can win a term any more: no voter is a leader or a candidate in it, and the
+// voters that have not voted in it are not a majority. It ignores the outgoing voters of a joint configuration.
 func isUnwinnable(c *core.Cluster, candidate core.NodeID, term core.Term) bool {
 	voters := votersOf(c, candidate).Incoming
 	for _, n := range c.Nodes() {
@@ -57,7 +57,7 @@ func isUnwinnable(c *core.Cluster, candidate core.NodeID, term core.Term) bool {
 	return !membership.IsMajority(notYetVoted(c, term), voters)
 }
 
-// record notes the start of a campaign. A win starts the count again.
+// record notes the start of a campaign. When a node wins, it resets the count.
 func (s *stalemates) record(fx core.StateChanged) {
 	if fx.Before.Role == fx.After.Role && fx.Before.Term == fx.After.Term {
 		return

@@ -54,13 +54,14 @@ func isCandidate(n *core.Node, term core.Term) bool {
 	return n.Up() && n.State().Role == core.Candidate && n.State().Term == term
 }
 
-// givesUp reports whether a candidate has ended its campaign without a leader for that term.
+// givesUp reports whether a candidate has stopped campaigning in its term, without winning or learning of a leader in
+// that term.
 func givesUp(fx core.StateChanged) bool {
 	continues := fx.After.Role == core.Candidate || fx.After.Role == core.Leader || fx.After.Leader != 0
 	return fx.Before.Role == core.Candidate && (fx.After.Term != fx.Before.Term || !continues)
 }
 
-// notYetVoted returns the nodes that still have their vote for a term. A crash undoes a vote that was not on disk yet.
+// notYetVoted returns the nodes that can still cast a vote in a term. A crash undoes a vote that was not on disk yet.
 func notYetVoted(c *core.Cluster, term core.Term) (nodes nodeset.Set) {
 	for _, n := range c.Nodes() {
 		vote := n.Disk().Vote()
@@ -74,7 +75,7 @@ func notYetVoted(c *core.Cluster, term core.Term) (nodes nodeset.Set) {
 	return nodes
 }
 
-// votersOf returns the voters in the configuration of a candidate, which are those that count for its election.
+// votersOf returns the voters in a candidate's own configuration, which decides whose votes count for it.
 func votersOf(c *core.Cluster, candidate core.NodeID) membership.Voters {
 	return membership.VotersOf(c.Nodes()[candidate-1].Membership())
 }
