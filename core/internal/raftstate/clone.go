@@ -94,10 +94,9 @@ func copyTracker(trk *tracker.ProgressTracker) {
 	trk.Progress = progress
 }
 
-// newBlankRawNode returns a new leader or follower for Clone to overwrite. Clone keeps only
-// its raft.tick, a method value (tickHeartbeat for leaders, tickElection for all others)
-// that cannot be rebound to another raft from outside the library. So a leader is made in
-// the ordinary way, by winning an election as the only voter. The alternatives would be to
+// newBlankRawNode returns a new leader or follower for Clone to overwrite. Clone needs it for its raft.tick, a method
+// value (tickHeartbeat for leaders, tickElection for all others) that cannot be rebound to another raft from outside
+// the library. To get a leader's tick, the blank node wins an election as the only voter. The alternatives would be to
 // build the closure by hand or to link to an unexported method.
 func newBlankRawNode(leads bool, logger raft.Logger) (*raft.RawNode, error) {
 	const id = 1

@@ -7,8 +7,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// This file has what a driver needs to switch off a rule of Raft: it reads raft's log, and overrides the fields that
-// raft's decisions depend on. A node with all rules on uses none of it.
+// This file has what the driver needs to switch off a rule of Raft: methods that read raft's log, and methods that
+// override the fields that raft's decisions depend on. A node with all rules on overrides none of these fields.
 
 // LastIndex returns the index of the last entry in raft's log, stable or not.
 func (a Accessor) LastIndex() uint64 {
@@ -34,14 +34,15 @@ func (a Accessor) Term(index uint64) uint64 {
 	return term
 }
 
-// CutAfter deletes what follows an entry of raft's log. The entry becomes unstable, so that writing it cuts the log on disk too.
+// CutAfter truncates raft's log after the entry e. It marks e as unstable, so that writing e again truncates the log on
+// disk too.
 func (a Accessor) CutAfter(e *raftpb.Entry) {
 	u, index := &a.raft.raftLog.unstable, e.GetIndex()
 	u.offset, u.offsetInProgress = min(u.offset, index), min(u.offsetInProgress, index)
 	u.entries = append(slices.Clip(u.entries[:index-u.offset]), e)
 }
 
-// SetVote overrides whom the node has voted for, and whom it takes for the leader.
+// SetVote overrides the node's vote, and the leader that it knows of.
 func (a Accessor) SetVote(vote, leader uint64) { a.raft.Vote, a.raft.lead = vote, leader }
 
 // GrantAllVotes records every voter's vote for a candidate or pre-candidate.
@@ -54,7 +55,8 @@ func (a Accessor) GrantAllVotes() {
 // SetCommit overrides the commit index.
 func (a Accessor) SetCommit(index uint64) { a.raft.raftLog.committed = index }
 
-// PretendTerm overrides the node's term. restore puts the real term back, also into the messages that raft has created since.
+// PretendTerm overrides the node's term. restore puts the real term back, both in the node and in the messages that
+// raft has added to its msgs in the meantime.
 func (a Accessor) PretendTerm(term uint64) (restore func()) {
 	r := a.raft
 	actual, unsent := r.Term, len(r.msgs)
@@ -81,5 +83,5 @@ func (a Accessor) HeldReads() int { return len(a.raft.pendingReadIndexMessages) 
 // PendingChange returns the index that a leader must have applied before it starts a configuration change.
 func (a Accessor) PendingChange() uint64 { return a.raft.pendingConfIndex }
 
-// SetPendingChange overrides that index.
+// SetPendingChange overrides the index that PendingChange returns.
 func (a Accessor) SetPendingChange(index uint64) { a.raft.pendingConfIndex = index }
