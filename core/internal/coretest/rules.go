@@ -19,8 +19,9 @@ func RuleScript(t require.TestingT, dir string, r core.Rule) string {
 	return string(text)
 }
 
-// RunWithout plays a seeded run in which a rule is off. With seed 0 it begins like the rule's script, so that the rule is sure
-// to matter. Other seeds vary the options, and every fourth switches off all rules. do does an event, which may be impossible.
+// RunWithout plays a random run in which the rule r is switched off. With seed 0, the run begins with the events of the
+// rule's script, so that the rule is sure to matter. Other seeds vary the options, and every fourth seed switches off
+// all rules. start must create the cluster, and do must apply an event to it and tolerate that the cluster may refuse.
 func RunWithout(
 	t require.TestingT, dir string, r core.Rule, seed uint64, steps int,
 	start func(core.Config) *core.Cluster, do func(core.Event),

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/schedule"
 )
 
-// StepsMax limits the steps until a condition holds or the cluster is quiet. No test needs this many.
+// StepsMax is the number of steps after which StepUntil and Settle fail the test. No test needs this many.
 const StepsMax = 50_000
 
 // World is a test harness: a cluster, and a record of its events and effects.
@@ -62,7 +62,7 @@ func Of[T core.Effect](effects []core.Effect) []T {
 	return list
 }
 
-// Try does an event. It returns an error if the event is not possible.
+// Try applies an event. It returns an error if the cluster refuses it.
 func (w *World) Try(e core.Event) (core.Effects, error) {
 	effects, err := w.C.Do(e)
 	if err != nil {
@@ -83,7 +83,7 @@ func (w *World) Try(e core.Event) (core.Effects, error) {
 	return effects, nil
 }
 
-// Do does an event that must be possible.
+// Do applies an event, and fails the test if the cluster refuses it.
 func (w *World) Do(e core.Event) core.Effects {
 	effects, err := w.Try(e)
 	require.NoError(w.T, err)
@@ -97,7 +97,7 @@ func (w *World) Node(id core.NodeID) *core.Node {
 	return n
 }
 
-// Next does the next event that the schedule chooses. It returns false if there is none.
+// Next applies the next event that the schedule chooses. It returns false if there is none.
 func (w *World) Next() bool {
 	e, ok := w.Schedule.Next(w.C)
 	if ok {

@@ -35,7 +35,8 @@ func plural(noun string) string {
 	return noun + "s"
 }
 
-// ListValues lists nodes for a sentence: "S1", "S1, S2 and S3", or "nobody". It is generic because core imports this package.
+// ListValues lists nodes for a sentence: "S1", "S1, S2 and S3", or "nobody". It is generic because it can't name
+// core.NodeID: core imports this package.
 func ListValues[T fmt.Stringer](values []T) string {
 	items := make([]string, len(values))
 	for i, value := range values {

@@ -1,3 +1,3 @@
-// Package inspect reads a run for package machine and the parts of package find: its latest event (step.go), and the logs of its nodes
-// (log.go). It changes nothing.
+// Package inspect has read-only helpers that packages machine and find share. They describe a run's latest event
+// (step.go) and its nodes' logs (log.go).
 package inspect

@@ -7,7 +7,7 @@ import (
 	"glassraft/core/check"
 )
 
-// Step is a run right after an event, which the checker has seen.
+// Step is the state of a run right after an event. Checker has already observed the event.
 type Step struct {
 	Cluster   *core.Cluster
 	Checker   *check.Checker

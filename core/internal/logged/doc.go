@@ -1,4 +1,5 @@
-// Package logged reads decisions from the lines that the library logs, where no other effect shows them. It makes no text.
+// Package logged searches etcd/raft's log output (core.Logged effects) for decisions that no other effect shows, such
+// as why a node ignored a vote request.
 //
 //	if logged.Contains(effects, logged.InLease) { ... }
 package logged

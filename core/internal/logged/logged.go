@@ -9,7 +9,8 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// These are parts of the library's lines. The story and the explanations take their reasons from the same ones.
+// These are substrings of etcd/raft's log messages. The packages that explain events share them, so that they give the
+// same reasons.
 const (
 	CastVote           = "] cast Msg"
 	InLease            = "lease is not expired"
@@ -40,7 +41,7 @@ func Find(effects core.Effects, text string) core.Logged {
 	return core.Logged{}
 }
 
-// Contains reports whether the library logged a line with a text. format is a part of the library's own format.
+// Contains reports whether etcd/raft logged a line that contains fmt.Sprintf(format, args...).
 func Contains(effects core.Effects, format string, args ...any) bool {
 	return Find(effects, fmt.Sprintf(format, args...)).Line != ""
 }

@@ -6,7 +6,7 @@ import (
 	"glassraft/core"
 )
 
-// The kinds of operations.
+// These are the kinds of operations, each with its notation for node 4.
 const (
 	AddVoter   = raftpb.ConfChangeAddNode        // v4: adds a voter, or promotes a learner
 	AddLearner = raftpb.ConfChangeAddLearnerNode // l4: adds a learner, or demotes a voter
@@ -20,8 +20,8 @@ type Operation struct {
 	Node core.NodeID
 }
 
-// Parse returns the operations in the notation of core.ConfChange.Changes, such as "v4 r1". It returns an error for any
-// other text, which can't happen for a change that a cluster has accepted or that core.ConfChangeOf has returned.
+// Parse parses operations in the notation of core.ConfChange.Changes, such as "v4 r1". It never fails for a change that
+// a cluster has accepted or that core.ConfChangeOf has returned.
 func Parse(changes string) ([]Operation, error) {
 	parsed, err := raftpb.ConfChangesFromString(changes)
 	var operations []Operation

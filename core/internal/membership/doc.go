@@ -1,7 +1,8 @@
-// Package membership says who votes in a configuration, which nodes are a majority, and what a membership change consists of.
+// Package membership says who votes in a configuration, which nodes are a majority, and what a membership change
+// consists of.
 //
-// It counts majorities itself, and must never call the library's package quorum. core/check judges the library with these
-// functions, so a bug in that package would hide itself.
+// It counts majorities itself, and must never call etcd/raft's quorum package. core/check uses these functions to check
+// etcd/raft, and would miss a bug in the quorum package if it relied on the same code.
 //
 // Read voters.go, then change.go.
 //

@@ -7,7 +7,7 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// IsVoter reports whether a node is in either list of voters.
+// IsVoter reports whether a node is an incoming or an outgoing voter.
 func IsVoter(m core.Membership, id core.NodeID) bool {
 	return slices.Contains(m.Voters, id) || slices.Contains(m.Outgoing, id)
 }

@@ -1,4 +1,5 @@
-// Package paged has an array for records that grow with a run, and that a history copies at each checkpoint. It never shrinks.
+// Package paged has an array that is cheap to clone. It suits records that grow during a run, because core/history
+// clones them at each checkpoint. The array never shrinks.
 //
 //	var terms paged.Array[core.Term]
 //	*terms.At(7) = 2

@@ -1,5 +1,5 @@
-// Package pagelink tells the reader of a failed Go test how to see its run on the page. Packages clustertest and find use it, and test
-// it. It writes no files.
+// Package pagelink builds the link that a failed Go test prints, which opens the test's run in the web app. It writes
+// no files. Packages clustertest and find use it, and their tests cover it.
 //
 //	run, caveat := pagelink.Replay(config, events, hasOwnMachine)
 //	link, fits := pagelink.Describe(run)

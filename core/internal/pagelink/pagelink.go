@@ -9,11 +9,11 @@ import (
 	"glassraft/core/script"
 )
 
-// pageAddress is where make run and glassraft serve put the page, unless that port is taken.
+// pageAddress is where "make run" and "glassraft serve" serve the web app, unless that port is taken.
 const pageAddress = "http://127.0.0.1:8080/"
 
-// Replay returns a run as the page can play it, and a line on what the page then can't show, or "". The config must be valid.
-// The run's observer is a *check.Checker.
+// Replay replays events as the web app would, with a built-in state machine in place of the user's. caveat says what
+// the web app won't be able to show, or is "". The config must be valid. The run's observer is a *check.Checker.
 func Replay(config core.Config, events []core.Event, hasOwnMachine bool) (run *history.History, caveat string) {
 	if hasOwnMachine {
 		config.Machine = core.MachineAppender // It accepts any request.
@@ -31,14 +31,15 @@ func Replay(config core.Config, events []core.Event, hasOwnMachine bool) (run *h
 	return run, caveat
 }
 
-// Describe returns lines with a link that opens a run at its end. It returns false if the run is too long for a link.
+// Describe returns a message with a link that opens a run at its last event. It returns false if the run is too long
+// for a link.
 func Describe(run *history.History) (string, bool) {
 	short := script.SaveShort(run)
 	fragment := script.RunLink(short)
 	if len(fragment) > script.LinkLengthMax {
 		return "", false
 	}
-	if _, err := script.LoadShort(short, nil); err != nil { // The page limits the work that a link may cause.
+	if _, err := script.LoadShort(short, nil); err != nil { // The web app limits the work that a link may cause.
 		return "", false
 	}
 	return fmt.Sprintf("To see event %d and all before it, run glassraft serve (or make run), and open\n%s#%s", run.Len(), pageAddress, fragment), true

@@ -1,5 +1,5 @@
-// Package past remembers the few things about a run that package recovery needs and that the cluster's state doesn't show. Each
-// check.Checker has a [Past], because a checker sees every event.
+// Package past records a few facts about a run's history that package recovery needs, and that the cluster's current
+// state doesn't show. Each check.Checker has a [Past], because a checker sees every event.
 //
 //	var p past.Past
 //	p.Observe(cluster, effects)

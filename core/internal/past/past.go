@@ -7,21 +7,21 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// Past is a value, so an assignment copies it. The zero value is that of a run without events.
+// Past holds the recorded facts. An assignment makes an independent copy, and the zero value is ready for a new run.
 type Past struct {
 	Newest   core.Membership // the configuration at the highest index that any node has applied
 	newestAt core.Index
 
-	LostDisks []core.NodeID // the nodes whose disks were wiped or restored; copies share it, so it is never changed in place
-	Forced    bool          // a new cluster was forced
+	LostDisks []core.NodeID // nodes whose disks were wiped or restored; shared by copies, so never changed in place
+	Forced    bool          // a node was forced to form a new cluster (core.ClusterForced)
 	Panicked  nodeset.Set
 
-	// LeaveBlocked is the latest entry that a leader applied as its last one in a joint configuration that should end by itself, but
-	// during a transfer.
+	// LeaveBlocked is the last entry of the latest leader that had applied its whole log during a leadership transfer,
+	// while in a joint configuration with AutoLeave. etcd/raft drops the proposal to leave in that situation.
 	LeaveBlocked core.LogID
 }
 
-// Observe follows the latest event of a cluster.
+// Observe must be called after every event, with the event's effects.
 func (p *Past) Observe(c *core.Cluster, effects core.Effects) {
 	for _, fx := range effects {
 		switch fx := fx.(type) {

@@ -17,7 +17,8 @@ type ID struct {
 	Sequence uint64
 }
 
-// Cut splits "@alice/3 command". Unlike fsm.ParseRequest, it accepts any bytes as the command.
+// Cut splits a request such as "@alice/3 command" into its session and its command. Unlike fsm.ParseRequest, it accepts
+// any bytes as the command.
 func Cut(request string) (ID, string) {
 	head, command, _ := strings.Cut(request, " ")
 	if r, err := fsm.ParseRequest([]byte(head + " x")); err == nil && r.Client != "" {
@@ -26,20 +27,20 @@ func Cut(request string) (ID, string) {
 	return ID{}, request
 }
 
-// Request returns the text of a command in this session.
+// Request returns command with the session prefix added.
 func (s ID) Request(command string) string {
 	return "@" + s.Client + "/" + strconv.FormatUint(s.Sequence, 10) + " " + command
 }
 
-// TakesEffectAgain reports whether a duplicate of a message would have a request executed twice.
+// TakesEffectAgain reports whether duplicating a message would cause a request to be executed twice.
 func TakesEffectAgain(m *core.Message) bool {
 	return m.Raft.GetType() == raftpb.MsgProp && slices.ContainsFunc(m.Raft.GetEntries(), lacksSession)
 }
 
-// RepeatsRequest reports whether a message is such a duplicate.
+// RepeatsRequest reports whether a message is a duplicate for which TakesEffectAgain is true.
 func RepeatsRequest(m *core.Message) bool { return m != nil && m.ID.Copy > 0 && TakesEffectAgain(m) }
 
-// lacksSession reports whether an entry holds a request that a state machine can't recognise when it comes again.
+// lacksSession reports whether an entry holds a request without a session.
 func lacksSession(e *raftpb.Entry) bool {
 	request, err := fsm.ParseRequest(e.GetData())
 	return e.GetType() == raftpb.EntryNormal && err == nil && request.Client == ""

@@ -1,6 +1,6 @@
-// Package stack describes where a panic happened. A description names functions, files and lines, but no folders or
-// addresses, so it may go into a script that is shared. It never goes into traces, fingerprints or outputs: the lines
-// differ between versions of the library.
+// Package stack describes where a panic happened. A description names functions, files and lines, but no directories or
+// addresses, so it is safe to include in a script that users share. It must stay out of traces, fingerprints and the
+// output of scripts, because line numbers differ between versions of etcd/raft.
 //
-// The functions that begin with Of must be called by the deferred function that recovers from the panic.
+// OfMachine and OfLibrary must be called from the deferred function that recovers from the panic.
 package stack

@@ -26,8 +26,8 @@ func isMachineCaller(function string) bool {
 	return strings.HasPrefix(function, "glassraft/core.") || strings.HasPrefix(function, "glassraft/core/internal/machine.")
 }
 
-// OfLibrary returns the calls from a run-time error, such as a nil pointer, down to the outermost function of
-// etcd/raft. It returns nil for any other panic, whose message can be found in the source.
+// OfLibrary returns the calls from a run-time error, such as a nil pointer dereference, down to the outermost function
+// of etcd/raft. It returns nil for any other panic, because searching the source for its message finds the place.
 func OfLibrary(recovered any) Calls {
 	if _, is := recovered.(runtime.Error); !is {
 		return nil
@@ -38,7 +38,7 @@ func OfLibrary(recovered any) Calls {
 			return calls[:end]
 		}
 	}
-	return calls[:min(len(calls), 1)] // The driver has stumbled over something that the library returned.
+	return calls[:min(len(calls), 1)] // The driver itself panicked, on a value that etcd/raft returned.
 }
 
 // IsPanicking reports whether the caller was reached from a deferred call during a panic.
@@ -75,7 +75,7 @@ func (c Calls) String() string {
 func (c Calls) Brief() string {
 	switch len(c) {
 	case 0:
-		return "in the call itself" // of a method on a nil value
+		return "in the call itself" // a method was called on a nil value
 	case 1:
 		return "at " + fileAndLine(c[0])
 	}
@@ -86,7 +86,8 @@ func fileAndLine(call runtime.Frame) string {
 	return call.File[strings.LastIndexByte(call.File, '/')+1:] + ":" + strconv.Itoa(call.Line)
 }
 
-// Error is an error that stands for a panic. Its text leaves out the stack, because a script may print it.
+// Error is an error that was caused by a panic. Its text leaves out the stack, because it may appear in a script's
+// output.
 type Error interface {
 	error
 	Stack() string

@@ -8,7 +8,8 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// DescribeUnknown quotes an unknown name, and adds a suggestion, the legal names, or where to find them if they are many.
+// DescribeUnknown quotes an unknown name, and suggests the nearest legal one. If none is close, it lists the legal
+// names, or refers to the manual if there are too many.
 func DescribeUnknown(name string, legal []string) string {
 	if best, found := Nearest(name, legal); found {
 		return fmt.Sprintf("%q (did you mean %s?)", name, best)
@@ -19,12 +20,15 @@ func DescribeUnknown(name string, legal []string) string {
 	return fmt.Sprintf("%q; expected %s", Clip(name), Alternatives(legal))
 }
 
-// Alternatives joins one or more words as "a, b or c". Unlike say.Alternatives, it is always English, like the parser's errors.
+// Alternatives joins one or more words as "a, b or c". Unlike say.Alternatives, it is never translated, because the
+// parsers' errors are always in English.
 func Alternatives(words []string) string {
 	return strings.TrimPrefix(strings.Join(words[:len(words)-1], ", ")+" or "+words[len(words)-1], " or ")
 }
 
-// WithSuggestion rewords an error about a single word that is not one of the legal ones. The result wraps err.
+// WithSuggestion rewords an error about an option's value, so that it suggests legal values. argument is the option's
+// name, and word is the value. The result wraps err. It is err itself if legal is empty, or if word is legal or is a
+// comma-separated list.
 func WithSuggestion(err error, argument, word string, legal []string) error {
 	if len(legal) == 0 || slices.Contains(legal, word) || strings.Contains(word, ",") {
 		return err
@@ -55,8 +59,8 @@ func Clip(word string) string {
 	return english.ClipAfter(word, lettersMax)
 }
 
-// editDistance returns the number of insertions, deletions, substitutions and transpositions that turn
-// a into b (optimal string alignment). It returns len(a) if a is longer than any verb.
+// editDistance returns the number of insertions, deletions, substitutions and transpositions that turn a into b
+// (optimal string alignment). To save work, it returns len(a) if a is too long to be a misspelled name.
 func editDistance(a, b string) int {
 	if len(a) > 40 {
 		return len(a)

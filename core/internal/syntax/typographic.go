@@ -2,8 +2,8 @@ package syntax
 
 import "strings"
 
-// Word processors, web pages and phones replace quotes, dashes and lower-case letters while people type
-// or copy. Texts for the reader may contain such characters, but commands may not.
+// Word processors, web pages and phones replace quotes, dashes and lower-case letters when people type or copy text.
+// Prose that is shown to the reader may contain such characters, but commands may not.
 
 // TypographicQuotes are the characters that stand in for a plain ".
 const TypographicQuotes = "“”„‟«»"
