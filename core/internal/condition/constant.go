@@ -84,7 +84,8 @@ func (c comparison) constancy() (constancy, string) {
 	case !holds:
 		return neverTrue, why // A comparison with a missing value is false, too, so this one can never hold.
 	case c.left.selector.kind == noNode:
-		return alwaysTrue, why // subjects of the cluster are never missing in a real run
+		// Subjects of the cluster are never missing, except "recovers" and "recovery" if Situation.Recovery is nil.
+		return alwaysTrue, why
 	case c.left.isQuantified() && (c.left.subject.word == "up" || c.left.subject.word == "role"):
 		return trueIfAnyUp, why
 	}

@@ -15,7 +15,7 @@
 //     and may take an argument (S1.value(x)).
 //   - A selector is the part before the dot, which selects the nodes: S1, every, any or leader.
 //   - A value is missing if the subject is undefined at the moment, such as S1.applied while S1 is down. A comparison
-//     with a missing value is false. In contrast, none is an ordinary value.
+//     with a missing value is false. In contrast, the keyword "none" is an ordinary value.
 //
 // Read condition.go (the syntax tree), parse.go and eval.go. To add a subject, add a row to subject_table.go.
 package condition

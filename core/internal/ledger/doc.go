@@ -13,7 +13,7 @@
 //     it. One attempt can become several log entries, because the network can duplicate a forwarded proposal.
 //   - A client that gets no answer retries. Writes to an fsm.KV with the same session, sequence number and command are
 //     attempts at the same request, and are called siblings.
-//   - A [Fate] says whether a request has taken effect through any of its siblings, whatever the client was told.
+//   - A [Fate] says whether a request has taken effect through any of its attempts, whatever the client was told.
 //   - An [Obstacle] is a fault that keeps a pending request from being answered.
 //   - A run is unsound once it has left Raft's assumptions, for example by wiping a disk; see core.Cluster.IsSound. Two
 //     different entries can then have the same index and term.

@@ -40,7 +40,7 @@ func (l *Ledger) onClientDone(fx *core.ClientDone) {
 
 func (a *Attempt) markAsRetryOf(earlier *Attempt) {
 	a.Retries, earlier.nextRetry = earlier.Retries+1, a.serial
-	if earlier.Result.Outcome != core.Answered { // A retry after an answer counts as a first attempt.
+	if earlier.Result.Outcome != core.Answered { // After an answer, FirstAsked starts afresh.
 		a.FirstAsked = cmp.Or(earlier.FirstAsked, earlier.Asked)
 	}
 }

@@ -44,8 +44,9 @@ type Attempt struct {
 	Text   string // as in core.Handle.Request
 
 	Asked int // the number of the event in which the node received the attempt
-	// FirstAsked is the event of the first attempt at the same request, even if no node received that attempt. A retry
-	// after an answer counts as a first attempt. 0 means the same as Asked.
+	// FirstAsked is the event of the first attempt at the same request, even if no node received that attempt. 0 means
+	// the same as Asked. For a simulated client, it is the event in which the operation began. Otherwise, it starts
+	// afresh if the previous attempt was answered.
 	FirstAsked int
 	Retries    int // the number of earlier attempts at the same request
 
@@ -298,7 +299,8 @@ func skipsReadMajority(n *core.Node) bool {
 func (l *Ledger) onReadConfirmed(node *core.Node, context []byte) {
 	if id := readOfContext(context); id.Node == node.ID() {
 		a := l.edit(id)
-		if !a.Confirmed && node.IsLeader() && skipsReadMajority(node) { // It may have won since it forwarded the read.
+		// The node may have forwarded the read as a follower, and become the leader afterwards.
+		if !a.Confirmed && node.IsLeader() && skipsReadMajority(node) {
 			a.Unchecked = true
 		}
 		a.Confirmed = true

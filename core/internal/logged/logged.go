@@ -41,7 +41,8 @@ func Find(effects core.Effects, text string) core.Logged {
 	return core.Logged{}
 }
 
-// Contains reports whether etcd/raft logged a line that contains fmt.Sprintf(format, args...).
+// Contains reports whether etcd/raft logged a line that contains fmt.Sprintf(format, args...). format is a part of
+// etcd/raft's own format string, such as EarlierTerm.
 func Contains(effects core.Effects, format string, args ...any) bool {
 	return Find(effects, fmt.Sprintf(format, args...)).Line != ""
 }

@@ -14,8 +14,8 @@ func (s *Spec) OnlyRequests() bool {
 	return s != nil && len(s.Requests) > 0 && (s.hasModel() || s.Retries)
 }
 
-// Adapt rewrites a random proposal or read so that it uses Spec.Requests, if OnlyRequests is true. It returns other
-// events unchanged.
+// Adapt takes an event that a search has generated. If it is a proposal or a read, and OnlyRequests is true, Adapt
+// rewrites it so that it uses Spec.Requests. It returns other events unchanged.
 //
 // With Spec.Retries, it simulates a few clients with sessions. Each client keeps proposing its next request until a
 // node has applied it. After that it sometimes proposes the request again, like a client whose answer was lost.
