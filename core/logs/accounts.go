@@ -36,7 +36,7 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 		if errs = errs[:min(len(errs), listedReadErrorsMax)]; len(errs) > 0 && len(r.logs.Files) == 0 {
 			return nil, unreadError{errors.Join(errs...)}
 		}
-		return nil, errors.Join(append(errs, r.refusal(Options{}))...)
+		return nil, errors.Join(append(errs, r.noRaftError(Options{}))...)
 	}
 	addQuotes(all, sources, r.citedNames())
 	return all, nil
@@ -51,7 +51,7 @@ func (e unreadError) Unwrap() []error { return []error{e.error, ErrNoRaft} }
 // called etcd.log.
 func withUniqueNames(sources []Source) []Source {
 	all := make([]Source, len(sources))
-	taken, twins := map[string]bool{}, map[string]int{}
+	taken, duplicates := map[string]bool{}, map[string]int{}
 	for i, s := range sources {
 		base := path.Base(quote.Escape(s.Name))
 		for strings.HasSuffix(base, ".gz") { // A log may have been compressed twice.
@@ -59,8 +59,8 @@ func withUniqueNames(sources []Source) []Source {
 		}
 		s.Name = base
 		for taken[s.Name] {
-			twins[base]++
-			s.Name = fmt.Sprintf("%s (%d)", base, twins[base]+1)
+			duplicates[base]++
+			s.Name = fmt.Sprintf("%s (%d)", base, duplicates[base]+1)
 		}
 		taken[s.Name] = true
 		all[i] = s
@@ -69,19 +69,19 @@ func withUniqueNames(sources []Source) []Source {
 }
 
 // account returns the complete result for a cluster, except the text of the cited lines.
-func (r *Reader) account(d *analysis.Cluster) *recording.Account {
-	play := func(g *analysis.LeaderGap) string { return writeScript(d, g, Options{}) }
-	report := r.report(d, Options{})
+func (r *Reader) account(cluster *analysis.Cluster) *recording.Account {
+	scriptFor := func(g *analysis.LeaderGap) string { return writeScript(cluster, g, Options{}) }
+	report := r.report(cluster, Options{})
 	a := &recording.Account{
-		Report:    report.passages(play),
-		Basis:     strings.TrimSuffix(english.Count(cmp.Or(len(d.Sources), len(r.logs.Files)), "log")+", "+report.Date, ", "),
-		Anonymous: r.report(d, Options{Anonymous: true}).String(),
+		Report:    report.passages(scriptFor),
+		Basis:     strings.TrimSuffix(english.Count(cmp.Or(len(cluster.Sources), len(r.logs.Files)), "log")+", "+report.Date, ", "),
+		Anonymous: r.report(cluster, Options{Anonymous: true}).String(),
 	}
-	v, done := wording.NewVoice(d, false)
+	v, done := wording.NewVoice(cluster, false)
 	defer done()
 	a.Recording, a.Chart = timeline.ForPage(v)
-	if first := gapEndedByTerm(d, 0); len(d.Gaps) == 0 && len(report.Causes) == 0 && first != nil {
-		a.Report[0].Script = play(first) // No leader was lost, so offer a script of the first election instead.
+	if first := gapEndedByTerm(cluster, 0); len(cluster.Gaps) == 0 && len(report.Causes) == 0 && first != nil {
+		a.Report[0].Script = scriptFor(first) // No leader was lost, so offer a script of the first election instead.
 	}
 	a.Text = a.Report.String()
 	names := slices.Concat(a.Recording.Names, a.Chart.Rows)

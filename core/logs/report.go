@@ -79,7 +79,7 @@ type Advice struct {
 func (r *Reader) Explain(o Options) ([]*Report, error) {
 	all := analysis.Map(r.analyse(), func(an *analysis.Cluster) *Report { return r.report(an, o) })
 	if len(all) == 0 {
-		return nil, r.refusal(o)
+		return nil, r.noRaftError(o)
 	}
 	return all, nil
 }
@@ -93,12 +93,12 @@ type reportWriter struct {
 }
 
 // report returns the report about one of the reader's clusters.
-func (r *Reader) report(d *analysis.Cluster, o Options) *Report {
-	v, done := wording.NewVoice(d, o.Anonymous)
+func (r *Reader) report(cluster *analysis.Cluster, o Options) *Report {
+	v, done := wording.NewVoice(cluster, o.Anonymous)
 	defer done()
-	w := &reportWriter{Voice: v, out: &Report{Causes: slices.Clone(d.Causes)}}
-	if d.Start > 0 {
-		w.out.Date = fmt.Sprintf("%s, %s", wording.FormatDate(d.Start+d.Zone), v.ZoneName())
+	w := &reportWriter{Voice: v, out: &Report{Causes: slices.Clone(cluster.Causes)}}
+	if cluster.Start > 0 {
+		w.out.Date = fmt.Sprintf("%s, %s", wording.FormatDate(cluster.Start+cluster.Zone), v.ZoneName())
 	}
 	w.describeFindings()
 	w.writeIncidents() // must come first, because the summary may list the incidents
@@ -112,7 +112,7 @@ func (r *Reader) report(d *analysis.Cluster, o Options) *Report {
 	}
 	w.identifyMembers()
 	w.writeUnknowns()
-	w.writeFormNotes()
+	w.writeFileNotes()
 	w.out.Unknown = append(w.out.Unknown, r.Missing(o)...)
 	w.writeMembers() // must come after every section that cites a line
 	w.writeRoster()

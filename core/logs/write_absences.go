@@ -42,25 +42,25 @@ func (w *reportWriter) explainStop(a *analysis.Absence, subject string) []Claim 
 	case a.Ending == analysis.EndClosing:
 		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s shut down at %s. Its log does not show why.", subject, w.FormatTime(a.From, a.Exit.Coarse))}
 	}
-	sign := "its log does not show how it stopped"
+	evidence := "its log does not show how it stopped"
 	switch {
 	case a.Ending == analysis.EndSudden:
-		sign = "its log ends with no shutdown message or fatal error"
+		evidence = "its log ends with no shutdown message or fatal error"
 	case a.BeganEarlier():
-		sign = "connections to it failed"
+		evidence = "connections to it failed"
 	case a.Ending == analysis.EndOrderly:
-		sign = "it closed its connections gracefully"
+		evidence = "it closed its connections gracefully"
 	case a.Disconnect != nil:
-		sign = "its connections broke"
+		evidence = "its connections broke"
 	}
 	if a.HasUnknownStart() {
-		return []Claim{w.claim([]*fact.Fact{a.Last}, "%s %s between %s and %s: %s.", subject, stopPhrase(a), w.FormatTime(a.From, false), w.FormatTime(a.To, false), sign)}
+		return []Claim{w.claim([]*fact.Fact{a.Last}, "%s %s between %s and %s: %s.", subject, stopPhrase(a), w.FormatTime(a.From, false), w.FormatTime(a.To, false), evidence)}
 	}
 	at := "at"
 	if a.BeganEarlier() {
 		at = "before"
 	}
-	claims := []Claim{w.claim([]*fact.Fact{a.Last, a.Disconnect}, "%s %s %s %s: %s.", subject, stopPhrase(a), at, w.FormatTime(a.From, a.Disconnect.Coarse), sign)}
+	claims := []Claim{w.claim([]*fact.Fact{a.Last, a.Disconnect}, "%s %s %s %s: %s.", subject, stopPhrase(a), at, w.FormatTime(a.From, a.Disconnect.Coarse), evidence)}
 	if a.HostWasUp() {
 		claims = append(claims, w.claim([]*fact.Fact{a.Fault}, "The host of %s was still reachable but refused connections, so the process was gone, rather than cut off by the network.", a.Member.Name))
 	}

@@ -15,15 +15,15 @@ import (
 func (w *reportWriter) describeAddition(f *analysis.Finding, a *analysis.Addition) description {
 	name := f.Members[0].Name
 	if f.Over {
-		return summaryOnly(w.claim(f.Lines, "Adding %s as a voter before it was running cost the cluster its quorum for %s.", name, wording.FormatDuration(a.Repaired.From-a.Added.At)))
+		return onlyIfMain(w.claim(f.Lines, "Adding %s as a voter before it was running cost the cluster its quorum for %s.", name, wording.FormatDuration(a.Repaired.From-a.Added.At)))
 	}
-	return summaryOnly(w.claim(f.Lines, "Adding %s as a voter cost the cluster its quorum, because the new member never responded.", name))
+	return onlyIfMain(w.claim(f.Lines, "Adding %s as a voter cost the cluster its quorum, because the new member never responded.", name))
 }
 
 // describeIgnoredCandidate describes a member that keeps asking for the vote of one that has a leader.
 func (w *reportWriter) describeIgnoredCandidate(f *analysis.Finding) description {
 	const text = "%s had no contact with a leader and kept asking for votes%s, although %s had a leader."
-	return summaryOnly(w.claim(f.Lines, text, f.Members[0].Name, w.Span(f.Lines), w.Cluster.ByID[f.Lines[0].Member].Name))
+	return onlyIfMain(w.claim(f.Lines, text, f.Members[0].Name, w.Span(f.Lines), w.Cluster.ByID[f.Lines[0].Member].Name))
 }
 
 // describeCampaign describes a campaign in vain.
@@ -45,7 +45,7 @@ func (w *reportWriter) describeCampaign(c *analysis.Campaign) description {
 	if len(clauses) == 0 {
 		verdict = w.claim(proofs, "%s %s. The logs do not show why.", name, result)
 	}
-	return description{summary: []Claim{verdict}, incident: w.campaignIncident(c)}
+	return description{ifMain: []Claim{verdict}, incident: w.campaignIncident(c)}
 }
 
 func (w *reportWriter) campaignIncident(c *analysis.Campaign) Incident {
@@ -56,7 +56,7 @@ func (w *reportWriter) campaignIncident(c *analysis.Campaign) Incident {
 	}
 	claims := []Claim{w.claim(c.Attempts, tried, c.Member.Name, wording.FormatOccurrences(len(c.Attempts)), w.Span(c.Attempts))}
 	for _, s := range c.Silences {
-		claims = append(claims, w.explainSilence(c, s))
+		claims = append(claims, w.explainMissingVote(c, s))
 	}
 	if c.Found != nil {
 		claims = append(claims, w.claim([]*fact.Fact{c.Found}, "%s had a leader at %s.", c.Member.Name, w.When(c.Found)))
@@ -76,8 +76,8 @@ var silencePhrases = [...]string{
 	analysis.SilenceVoted:    "voted for the candidate",
 }
 
-// explainSilence says why a candidate did not get the vote of one peer.
-func (w *reportWriter) explainSilence(c *analysis.Campaign, s analysis.Silence) Claim {
+// explainMissingVote says why a candidate did not get the vote of one peer.
+func (w *reportWriter) explainMissingVote(c *analysis.Campaign, s analysis.Silence) Claim {
 	lines, peer := []*fact.Fact{s.Line}, cmp.Or(w.MemberName(s.Peer), "A peer")
 	if address := w.AddressOf(w.Cluster.ByID[s.Peer]); address != "" {
 		peer += " at " + address

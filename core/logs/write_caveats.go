@@ -14,12 +14,12 @@ import (
 // writeHarmless lists the lines that look alarming but are not.
 func (w *reportWriter) writeHarmless() {
 	add := func(c Claim) { w.out.Harmless = append(w.out.Harmless, c) }
-	requests, slowest, latest := 0, record.Time(0), record.Time(0)
-	var late, old []*fact.Fact
-	explains := map[*fact.Fact]bool{}
+	requests, slowest, maxDelay := 0, record.Time(0), record.Time(0)
+	var late, staleVotes []*fact.Fact
+	isEvidence := map[*fact.Fact]bool{}
 	for _, g := range w.Cluster.Gaps {
 		for _, f := range g.Evidence {
-			explains[f] = true
+			isEvidence[f] = true
 		}
 	}
 	for _, f := range w.Cluster.Facts {
@@ -27,20 +27,20 @@ func (w *reportWriter) writeHarmless() {
 		case f.Kind == fact.SlowRequest:
 			requests, slowest = requests+int(f.Count), max(slowest, f.Took)
 		case f.Kind == fact.LateHeartbeat:
-			late, latest = append(late, f), max(latest, f.Took)
-		case f.Kind == fact.IgnoredVoteRequest && !explains[f], f.Kind == fact.RefusedVote && w.isLateVoteRejection(f):
-			old = append(old, f)
+			late, maxDelay = append(late, f), max(maxDelay, f.Took)
+		case f.Kind == fact.IgnoredVoteRequest && !isEvidence[f], f.Kind == fact.RefusedVote && w.isLateVoteRejection(f):
+			staleVotes = append(staleVotes, f)
 		}
 	}
 	isAllExplained := !w.Cluster.Unexplained.Any() && len(w.Cluster.Signs) == 0
 	if requests > 0 && slowest < record.Second && isAllExplained {
 		add(w.claim(nil, "\"Took too long\" was logged %s, and the slowest of these requests took %s. %s logs every request that takes more than 100 ms.", wording.FormatOccurrences(requests), wording.FormatDuration(slowest), w.ProgramName()))
 	}
-	if len(late) > 0 && latest < w.Cluster.ElectionTimeout/2 && isAllExplained {
-		add(w.claim(late, "\"Failed to send out heartbeat on time\": the heartbeats were at most %s late, which is far less than an election timeout. This warning blames a slow disk regardless of the real cause.", wording.FormatDuration(latest)))
+	if len(late) > 0 && maxDelay < w.Cluster.ElectionTimeout/2 && isAllExplained {
+		add(w.claim(late, "\"Failed to send out heartbeat on time\": the heartbeats were at most %s late, which is far less than an election timeout. This warning blames a slow disk regardless of the real cause.", wording.FormatDuration(maxDelay)))
 	}
-	if len(old) > 0 && len(w.Cluster.Leaderships) > 0 {
-		add(w.claim(old, "\"Ignored MsgVote\" or \"rejected MsgVote\" (or MsgPreVote) after an election: a member that has a leader does not vote for another candidate. Old vote requests can arrive late, and in a burst."))
+	if len(staleVotes) > 0 && len(w.Cluster.Leaderships) > 0 {
+		add(w.claim(staleVotes, "\"Ignored MsgVote\" or \"rejected MsgVote\" (or MsgPreVote) after an election: a member that has a leader does not vote for another candidate. Old vote requests can arrive late, and in a burst."))
 	}
 	for _, f := range w.Cluster.Facts {
 		if f.Kind == fact.Started && len(w.Cluster.Leaderships) > 0 && f.At > w.Cluster.Leaderships[0].From+record.Second {
@@ -70,7 +70,7 @@ func (w *reportWriter) writeUnknowns() {
 	if w.IsEtcd() && w.Cluster.WorkingLeadership() != nil {
 		add("Whether writes succeed. A frozen member, an active alarm or a full database may leave no trace in the logs. Check with `etcdctl alarm list` and `etcdctl endpoint status --cluster`.")
 	}
-	var doubts []string
+	var questions []string
 	who := map[string][]string{} // the members that each open question is about
 	for _, a := range w.Cluster.Absences {
 		d := openQuestion(a)
@@ -78,13 +78,13 @@ func (w *reportWriter) writeUnknowns() {
 			continue
 		}
 		if who[d] == nil {
-			doubts = append(doubts, d)
+			questions = append(questions, d)
 		}
 		if !slices.Contains(who[d], a.Member.Name) {
 			who[d] = append(who[d], a.Member.Name)
 		}
 	}
-	for _, d := range doubts {
+	for _, d := range questions {
 		if d != "" {
 			add(d, say.List(who[d]))
 		}
@@ -107,8 +107,8 @@ func (w *reportWriter) writeUnknowns() {
 	if len(w.Cluster.Outages) > 0 {
 		add("How many requests failed in total. %s logs only some of the requests that waited a long time.", w.ProgramName())
 	}
-	if silent := w.Cluster.MembersWithoutLog(); len(silent) > 0 {
-		add("What %s saw, because %s missing.", wording.NamesOf(silent), english.Choose(len(silent), "its log is", "their logs are"))
+	if withoutLog := w.Cluster.MembersWithoutLog(); len(withoutLog) > 0 {
+		add("What %s saw, because %s missing.", wording.NamesOf(withoutLog), english.Choose(len(withoutLog), "its log is", "their logs are"))
 	}
 }
 

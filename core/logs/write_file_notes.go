@@ -6,8 +6,8 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// writeFormNotes says where the form of the logs leaves their times or the numbers of their lines open.
-func (w *reportWriter) writeFormNotes() {
+// writeFileNotes says where the form of the logs leaves their times or the numbers of their lines open.
+func (w *reportWriter) writeFileNotes() {
 	add := func(format string, args ...any) { w.out.Unknown = append(w.out.Unknown, w.claim(nil, format, args...)) }
 	for _, c := range w.Cluster.Logs.Calendar.Changes {
 		from := c.Hour % record.Day / record.Hour

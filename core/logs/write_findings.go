@@ -7,9 +7,9 @@ import (
 
 // description is what a report can say about a finding.
 type description struct {
-	summary  []Claim  // for a main finding; the first sentence names the cause
-	effect   []Claim  // what the summary says instead if it is not a main finding
-	incident Incident // the evidence; it has no title if other incidents give that
+	ifMain    []Claim  // for a main finding; the first sentence names the cause
+	ifNotMain []Claim  // what the summary says instead if it is not a main finding
+	incident  Incident // the evidence; it has no title if other incidents give that
 }
 
 // describeFindings describes each finding, for the summary and the incidents.
@@ -19,11 +19,13 @@ func (w *reportWriter) describeFindings() {
 	}
 }
 
-// summaryOnly describes a finding that the report leaves out unless it is a main one.
-func summaryOnly(claims ...Claim) description { return description{summary: claims} }
+// onlyIfMain describes a finding that the report leaves out unless it is a main one.
+func onlyIfMain(claims ...Claim) description { return description{ifMain: claims} }
 
-// always describes a finding that the summary names even if it is not a main one.
-func always(claims ...Claim) description { return description{summary: claims, effect: claims} }
+// evenIfNotMain describes a finding that the summary names even if it is not a main one.
+func evenIfNotMain(claims ...Claim) description {
+	return description{ifMain: claims, ifNotMain: claims}
+}
 
 func (w *reportWriter) describe(f *analysis.Finding) description {
 	switch details := f.Details.(type) {
@@ -34,7 +36,7 @@ func (w *reportWriter) describe(f *analysis.Finding) description {
 	case *analysis.Lifeline:
 		return w.describeFatalError(f.Lines[0], details)
 	case *analysis.RestartLoop:
-		return w.describeLoop(f, details)
+		return w.describeRestartLoop(f, details)
 	case *analysis.Addition:
 		return w.describeAddition(f, details)
 	case *analysis.Campaign:
@@ -58,14 +60,14 @@ func (w *reportWriter) describe(f *analysis.Finding) description {
 	}
 	switch f.ID {
 	case analysis.IDMemberFrozen:
-		return always(w.guess(f.Lines, "%s probably froze for a while: the connections to all peers timed out together%s, and then recovered immediately.", wording.NamesOf(w.Cluster.WritersOf(f.Lines)), w.Span(f.Lines)))
+		return evenIfNotMain(w.guess(f.Lines, "%s probably froze for a while: the connections to all peers timed out together%s, and then recovered immediately.", wording.NamesOf(w.Cluster.WritersOf(f.Lines)), w.Span(f.Lines)))
 	case analysis.IDRestored, analysis.IDPartlyRestored, analysis.IDNewCluster:
 		return w.describeOrigin(f)
 	case analysis.IDRequestsFailed:
-		return always(w.summariseOutages())
+		return evenIfNotMain(w.summariseOutages())
 	case analysis.IDTermsSkipped:
 		line := f.Lines[0]
-		return summaryOnly(w.guess(f.Lines, "%s started an election %d terms after the term of its last Raft entry. This probably means that a member had been cut off, or that the cluster had lost quorum.", w.Cluster.ByID[line.Member].Name, line.Term-line.Last.Term))
+		return onlyIfMain(w.guess(f.Lines, "%s started an election %d terms after the term of its last Raft entry. This probably means that a member had been cut off, or that the cluster had lost quorum.", w.Cluster.ByID[line.Member].Name, line.Term-line.Last.Term))
 	}
 	return description{}
 }

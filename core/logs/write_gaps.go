@@ -25,7 +25,7 @@ func (w *reportWriter) gapIncident(g *analysis.LeaderGap) Incident {
 	case g.Cause == analysis.CauseTransfer:
 		title = fmt.Sprintf("%s transferred leadership to %s", g.Before.Leader.Name, g.After.Leader.Name)
 	}
-	incident := Incident{When: w.FormatTime(g.From, g.Coarse), Title: title, Claims: w.explainCause(g), gap: g}
+	incident := Incident{When: w.FormatTime(g.From, g.Coarse), Title: title, Claims: w.explainLeaderLoss(g), gap: g}
 	add := func(claims ...Claim) { incident.Claims = append(incident.Claims, claims...) }
 	add(w.explainLostElections(g)...)
 	if g.After != nil {
@@ -38,13 +38,13 @@ func (w *reportWriter) gapIncident(g *analysis.LeaderGap) Incident {
 	return incident
 }
 
-// explainCause explains why the leader was lost.
-func (w *reportWriter) explainCause(g *analysis.LeaderGap) []Claim {
-	last := fmt.Sprintf("%s, the leader of term %d", g.Before.Leader.Name, g.Before.Term) // for the end of a sentence
+// explainLeaderLoss explains why the leader was lost.
+func (w *reportWriter) explainLeaderLoss(g *analysis.LeaderGap) []Claim {
+	leaderAtEnd := fmt.Sprintf("%s, the leader of term %d", g.Before.Leader.Name, g.Before.Term) // for the end of a sentence
 	if g.Before.Term == 0 {
-		last = g.Before.Leader.Name + ", the leader"
+		leaderAtEnd = g.Before.Leader.Name + ", the leader"
 	}
-	leader := last + ","
+	leader := leaderAtEnd + ","
 	if g.Cause == analysis.CauseUnknown && w.Cluster.IsLeaderRemoved(g) {
 		return []Claim{w.claim([]*fact.Fact{w.Cluster.MembershipAt(w.Cluster.RemovedAt(g.Before.Leader)).Proof}, "%s had just been removed from the cluster.", leader)}
 	}
@@ -81,9 +81,9 @@ func (w *reportWriter) explainCause(g *analysis.LeaderGap) []Claim {
 		return []Claim{w.claim(g.Evidence[:1], "%d old vote requests from %s arrived at once, which shows that it had been cut off and had started one election after another.", g.Evidence[0].Count, g.Disruptor.Name),
 			w.guess(g.Evidence[1:], "Its higher term probably forced %s to step down.", leader)}
 	case g.Disruptor != nil:
-		return []Claim{w.claim(g.Evidence, "%s had lost contact with %s. When %[1]s reached the other members again, they had no leader either.", g.Disruptor.Name, last)}
+		return []Claim{w.claim(g.Evidence, "%s had lost contact with %s. When %[1]s reached the other members again, they had no leader either.", g.Disruptor.Name, leaderAtEnd)}
 	}
-	return []Claim{w.claim(g.Evidence, "The other members stopped hearing from %s. These logs do not show why.", last)}
+	return []Claim{w.claim(g.Evidence, "The other members stopped hearing from %s. These logs do not show why.", leaderAtEnd)}
 }
 
 // explainStaleLeader says for how long the old leader did not notice that it had been replaced.

@@ -19,15 +19,15 @@ const incidentsMax = 25
 
 // pendingIncident is an incident whose text has not been written yet.
 type pendingIncident struct {
-	at      record.Time
-	harm    record.Time // the sort key: how long the incident harmed the cluster, plus a weight for its kind
-	explain func() Incident
+	at         record.Time
+	importance record.Time // the sort key: how long the incident harmed the cluster, plus a weight for its kind
+	explain    func() Incident
 }
 
 // writeIncidents adds the most harmful incidents to the report, in chronological order.
 func (w *reportWriter) writeIncidents() {
 	all := w.pendingIncidents()
-	slices.SortStableFunc(all, func(a, b pendingIncident) int { return cmp.Compare(b.harm, a.harm) })
+	slices.SortStableFunc(all, func(a, b pendingIncident) int { return cmp.Compare(b.importance, a.importance) })
 	if len(all) > incidentsMax {
 		w.out.Omitted = len(all) - incidentsMax
 		all = all[:incidentsMax]
@@ -39,8 +39,8 @@ func (w *reportWriter) writeIncidents() {
 }
 
 func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
-	add := func(at, harm record.Time, explain func() Incident) {
-		all = append(all, pendingIncident{at, harm, explain})
+	add := func(at, importance record.Time, explain func() Incident) {
+		all = append(all, pendingIncident{at, importance, explain})
 	}
 	for i, d := range w.descriptions {
 		if d.incident.Title != "" {
@@ -78,14 +78,14 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 			add(at, record.Hour, func() Incident { return incident })
 		}
 	}
-	copied := map[fact.Kind]map[*analysis.Member]*fact.Fact{fact.SnapshotSent: {}, fact.RestoredSnapshot: {}} // the last such line
+	lastSnapshotLine := map[fact.Kind]map[*analysis.Member]*fact.Fact{fact.SnapshotSent: {}, fact.RestoredSnapshot: {}} // the last such line
 	for _, f := range w.Cluster.Facts {
 		if m := w.Cluster.SnapshotReceiver(f); m != nil {
 			// The leader logs one snapshot in two lines, and may try several times.
-			if last := copied[f.Kind][m]; last == nil || f.At-last.At > w.Cluster.GracePeriod() && f.Last.Index != last.Last.Index {
+			if last := lastSnapshotLine[f.Kind][m]; last == nil || f.At-last.At > w.Cluster.GracePeriod() && f.Last.Index != last.Last.Index {
 				add(f.At, record.Second, func() Incident { return w.snapshotIncident(f, m.Name) })
 			}
-			copied[f.Kind][m] = f
+			lastSnapshotLine[f.Kind][m] = f
 		}
 	}
 	return all
@@ -165,16 +165,16 @@ func (w *reportWriter) firstTimeout(l *analysis.LeaderlessPeriod, until record.T
 func (w *reportWriter) membershipIncident(before, after analysis.Membership) Incident {
 	var parts []string
 	for _, m := range w.Cluster.Members {
-		voted, votes := slices.Contains(before.Voters, m.ID), slices.Contains(after.Voters, m.ID)
-		learned, learns := slices.Contains(before.Learners, m.ID), slices.Contains(after.Learners, m.ID)
+		wasVoter, isVoter := slices.Contains(before.Voters, m.ID), slices.Contains(after.Voters, m.ID)
+		wasLearner, isLearner := slices.Contains(before.Learners, m.ID), slices.Contains(after.Learners, m.ID)
 		switch {
-		case votes && learned:
+		case isVoter && wasLearner:
 			parts = append(parts, m.Name+" was promoted to a voter")
-		case votes && !voted:
+		case isVoter && !wasVoter:
 			parts = append(parts, m.Name+" was added as a voter")
-		case learns && !learned:
+		case isLearner && !wasLearner:
 			parts = append(parts, m.Name+" was added as a learner (a non-voting member)")
-		case (voted || learned) && !votes && !learns:
+		case (wasVoter || wasLearner) && !isVoter && !isLearner:
 			parts = append(parts, m.Name+" was removed")
 		}
 	}

@@ -13,17 +13,17 @@ import (
 
 // describeLostLeader describes the worst period without a leader, and counts the others.
 func (w *reportWriter) describeLostLeader(g *analysis.LeaderGap) description {
-	d := description{summary: w.summariseGap(g)}
+	d := description{ifMain: w.summariseGap(g)}
 	switch failures := w.Cluster.Failures(); {
 	case len(failures) > 1:
 		text := fmt.Sprintf("The cluster lost its leader %s%s.", wording.FormatOccurrences(len(failures)), w.totalLengthClause(failures))
-		d.effect = []Claim{{Text: text}}
+		d.ifNotMain = []Claim{{Text: text}}
 		if reason, n := commonReason(failures); n > 2 {
 			text += fmt.Sprintf(" The most common reason (%s) was that %s.", wording.FormatOccurrences(n), reason)
 		}
-		d.summary = append(d.summary, Claim{Text: text})
+		d.ifMain = append(d.ifMain, Claim{Text: text})
 	case g.After != nil && g.MissedBy == nil && !w.Cluster.FollowsAddition(g):
-		d.effect = []Claim{w.claim(g.Evidence, "%s.", say.Capitalise(w.gapEffect(g)))}
+		d.ifNotMain = []Claim{w.claim(g.Evidence, "%s.", say.Capitalise(w.gapEffect(g)))}
 	}
 	return d
 }
@@ -174,9 +174,9 @@ func (w *reportWriter) describeDowntime(down *analysis.Downtime) description {
 	} else if w.Cluster.End > 0 && !a.HasUnknownStart() && (!a.BeganEarlier() || a.TimedOut()) {
 		text += " at " + w.FormatTime(a.From, true)
 	}
-	d := summaryOnly(w.claim([]*fact.Fact{a.StopEvidence()}, "%s.", text))
+	d := onlyIfMain(w.claim([]*fact.Fact{a.StopEvidence()}, "%s.", text))
 	if down.Count > 1 {
-		d.summary = append(d.summary, w.claim(nil, "The logs show %d such periods in which a member was down or unreachable, not counting planned stops and those explained elsewhere in this report.", down.Count))
+		d.ifMain = append(d.ifMain, w.claim(nil, "The logs show %d such periods in which a member was down or unreachable, not counting planned stops and those explained elsewhere in this report.", down.Count))
 	}
 	return d
 }
@@ -184,5 +184,5 @@ func (w *reportWriter) describeDowntime(down *analysis.Downtime) description {
 // describeIsolation describes a member that had no leader while the others may have had one.
 func (w *reportWriter) describeIsolation(l *analysis.LeaderlessPeriod) description {
 	const text = "%s lost contact with the leader for %s, so its clients could not write."
-	return summaryOnly(w.claim([]*fact.Fact{l.LostLine}, text, l.Member.Name, wording.FormatDuration(w.Cluster.IsolationEnd(l)-l.From)))
+	return onlyIfMain(w.claim([]*fact.Fact{l.LostLine}, text, l.Member.Name, wording.FormatDuration(w.Cluster.IsolationEnd(l)-l.From)))
 }

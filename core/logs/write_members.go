@@ -66,22 +66,22 @@ func (w *reportWriter) writeMembers() {
 	for _, f := range w.Cluster.Logs.Files {
 		hasFacts[f.Rotation] = hasFacts[f.Rotation] || f.Facts > 0
 	}
-	var silent []string
-	ofAny := map[int]bool{}
+	var withoutFacts []string
+	inAnyCluster := map[int]bool{}
 	for _, s := range w.Cluster.Neighbours {
-		maps.Copy(ofAny, s.Sources)
+		maps.Copy(inAnyCluster, s.Sources)
 	}
 	for i, f := range w.Cluster.Logs.Files {
-		if !w.Cluster.Sources[i] && ofAny[i] {
+		if !w.Cluster.Sources[i] && inAnyCluster[i] {
 			continue // the file belongs to another cluster
 		}
 		lines, foreign, files = lines+f.Numbering.Lines, foreign+f.ForeignLines, files+1
 		if !hasFacts[f.Rotation] && !w.Cited[i] {
-			silent = append(silent, quote.File(w.Files[i]))
+			withoutFacts = append(withoutFacts, quote.File(w.Files[i]))
 		}
 	}
-	if n := len(silent); n > 0 {
-		w.out.Members = append(w.out.Members, w.claim(nil, "%s %s no lines about Raft", wording.ListFiles(silent), english.Choose(n, "has", "have")))
+	if n := len(withoutFacts); n > 0 {
+		w.out.Members = append(w.out.Members, w.claim(nil, "%s %s no lines about Raft", wording.ListFiles(withoutFacts), english.Choose(n, "has", "have")))
 	}
 	text := fmt.Sprintf("This report is based on %s in %s", english.CountInProse(lines, "line"), english.CountInProse(files, "file"))
 	if foreign > 0 {

@@ -29,7 +29,7 @@ func (w *reportWriter) describeForcedCluster(forced *analysis.ForcedCluster) des
 	if forced.Dropped || w.Cluster.ProvenVoters() == nil {
 		claims = append(claims, w.risk(nil, "%s", loss))
 	}
-	return always(claims...)
+	return evenIfNotMain(claims...)
 }
 
 // describeLostMajority describes the absences before a new cluster was forced.
@@ -39,7 +39,7 @@ func (w *reportWriter) describeLostMajority(absences analysis.LostMajority) desc
 	for _, a := range absences {
 		gone, proofs = append(gone, a.Member), append(proofs, a.StopEvidence())
 	}
-	return summaryOnly(w.claim(proofs, "The cluster lost quorum when it lost %s, so no write could succeed until a new cluster was forced.", wording.NamesOf(gone)))
+	return onlyIfMain(w.claim(proofs, "The cluster lost quorum when it lost %s, so no write could succeed until a new cluster was forced.", wording.NamesOf(gone)))
 }
 
 // describeSplit describes servers that run as separate clusters. Only the report about the first of them has the details.
@@ -47,11 +47,11 @@ func (w *reportWriter) describeSplit(f *analysis.Finding, all analysis.Split) de
 	strays, restored := all.Strays()
 	switch {
 	case slices.Contains(strays, w.Cluster):
-		return always(w.claim(f.Lines, "This report is about %s after the restore. See the first report for what to do.", serversOf(w.Cluster)))
+		return evenIfNotMain(w.claim(f.Lines, "This report is about %s after the restore. See the first report for what to do.", serversOf(w.Cluster)))
 	case all[0] != w.Cluster:
-		return always(w.claim(f.Lines, "%s ran as one of several separate clusters. See the first report for what to do.", serversOf(w.Cluster)))
+		return evenIfNotMain(w.claim(f.Lines, "%s ran as one of several separate clusters. See the first report for what to do.", serversOf(w.Cluster)))
 	case len(strays) > 0:
-		return w.describeStrays(f, strays, restored)
+		return w.describeRestoredApart(f, strays, restored)
 	}
 	names := analysis.Map(all, serversOf)
 	slices.SortFunc(names, analysis.CompareNames)
@@ -63,14 +63,14 @@ func (w *reportWriter) describeSplit(f *analysis.Finding, all analysis.Split) de
 	if len(w.Cluster.Members) > 0 && all[1].ByID[w.Cluster.Members[0].ID] != nil {
 		reason = " with the same member ID, as happens after a restore without `--initial-cluster`"
 	}
-	return always(
+	return evenIfNotMain(
 		w.claim(f.Lines, "%s%s.", who, reason),
 		w.risk(nil, "Each cluster that has a quorum accepts writes independently, so clients can read different values for the same key."),
 	)
 }
 
-// describeStrays describes members that were restored while the rest of their cluster went on.
-func (w *reportWriter) describeStrays(f *analysis.Finding, strays []*analysis.Cluster, restored []*analysis.Member) description {
+// describeRestoredApart describes members that were restored while the rest of their cluster went on.
+func (w *reportWriter) describeRestoredApart(f *analysis.Finding, strays []*analysis.Cluster, restored []*analysis.Member) description {
 	starts := analysis.Map(restored, func(m *analysis.Member) *fact.Fact { return analysis.First(m.Facts, (*fact.Fact).IsRestoredStart) })
 	who := wording.NamesOf(restored) + english.Choose(len(restored), " was", " were")
 	if w.Anonymous { // Each cluster numbers its members by itself.
@@ -80,7 +80,7 @@ func (w *reportWriter) describeStrays(f *analysis.Finding, strays []*analysis.Cl
 	if slices.ContainsFunc(strays, func(c *analysis.Cluster) bool { return len(c.Leaderships) > 0 }) {
 		risk = "The restored side has also had a leader, so each side may have writes that the other lacks."
 	}
-	return always(
+	return evenIfNotMain(
 		w.claim(slices.Concat(starts, f.Lines), "%s restored from a snapshot, but the other members kept their data and still have a leader.", who),
 		w.risk(nil, "%s", risk),
 	)
@@ -95,9 +95,9 @@ func serversOf(cluster *analysis.Cluster) string {
 func (w *reportWriter) describeOrigin(f *analysis.Finding) description {
 	switch f.ID {
 	case analysis.IDRestored:
-		return always(w.claim(f.Lines, "The cluster started from a restored snapshot%s, so it lacks any writes made after the snapshot was taken.", w.Span(f.Lines)))
+		return evenIfNotMain(w.claim(f.Lines, "The cluster started from a restored snapshot%s, so it lacks any writes made after the snapshot was taken.", w.Span(f.Lines)))
 	case analysis.IDPartlyRestored:
-		return always(
+		return evenIfNotMain(
 			w.guess(f.Lines, "Probably only part of the cluster was restored%s: %s joined the restored cluster with data from before the restore.", w.Span(f.Lines), wording.NamesOf(f.Members)),
 			w.risk(nil, "The members' data may differ even though they all look healthy, or the old data may have undone the restore."),
 		)
@@ -106,7 +106,7 @@ func (w *reportWriter) describeOrigin(f *analysis.Finding) description {
 	if len(f.Members) > 0 {
 		risk = w.risk(nil, "%s joined the new cluster with the previous cluster's data, so the members' data may differ.", wording.NamesOf(f.Members))
 	}
-	return always(w.claim(f.Lines, "The members started without data%s, and bootstrapped a new cluster in place of the previous one.", w.Span(f.Lines)), risk)
+	return evenIfNotMain(w.claim(f.Lines, "The members started without data%s, and bootstrapped a new cluster in place of the previous one.", w.Span(f.Lines)), risk)
 }
 
 // markReplaced makes the report about a cluster that no longer runs a matter of the past.

@@ -9,9 +9,9 @@ import (
 // describeRollback describes members that came back empty or with older data, and what has become of the writes that they had.
 func describeRollback(w *reportWriter, f *analysis.Finding, r *analysis.Rollback) description {
 	var claims []Claim
-	state := w.risk
+	newClaim := w.risk
 	if f.Over {
-		state = w.claim
+		newClaim = w.claim
 	}
 	for i, start := range f.Lines {
 		how := "with older data"
@@ -20,7 +20,7 @@ func describeRollback(w *reportWriter, f *analysis.Finding, r *analysis.Rollback
 		} else if start.Last.Index == 0 {
 			how = "without its data"
 		}
-		claims = append(claims, state([]*fact.Fact{r.Proofs[i], start}, "%s came back %s%s, under its old member ID.", f.Members[i].Name, how, w.Span(f.Lines[i:i+1])))
+		claims = append(claims, newClaim([]*fact.Fact{r.Proofs[i], start}, "%s came back %s%s, under its old member ID.", f.Members[i].Name, how, w.Span(f.Lines[i:i+1])))
 	}
 	who, holders := wording.NamesOf(f.Members), "the other members"
 	if len(r.Holders) > 0 && w.Cluster.KnowsVoters {
@@ -40,5 +40,5 @@ func describeRollback(w *reportWriter, f *analysis.Finding, r *analysis.Rollback
 		}
 		claims = append(claims, w.risk(nil, "Acknowledged writes may be lost: the most recent writes that %s had stored may now exist only on %s.", who, holders))
 	}
-	return always(claims...)
+	return evenIfNotMain(claims...)
 }

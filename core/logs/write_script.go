@@ -24,21 +24,21 @@ var ErrNoElection = errors.New("no successful election")
 // without a leader. The script's comments give the time of each step in the logs.
 func (r *Reader) Script(term uint64, o Options) (string, error) {
 	var known []string
-	var of *analysis.Cluster
+	var clusterOfLongest *analysis.Cluster
 	var longest *analysis.LeaderGap
-	for _, s := range r.analyse() {
-		elected := analysis.Filter(s.Leaderships, func(l *analysis.Leadership) bool { return !l.PredatesLogs })
+	for _, cluster := range r.analyse() {
+		elected := analysis.Filter(cluster.Leaderships, func(l *analysis.Leadership) bool { return !l.PredatesLogs })
 		known = append(known, analysis.Map(elected, func(l *analysis.Leadership) string { return fmt.Sprint(l.Term) })...)
-		g := gapEndedByTerm(s, term)
+		g := gapEndedByTerm(cluster, term)
 		if g != nil && term > 0 {
-			return writeScript(s, g, o), nil
+			return writeScript(cluster, g, o), nil
 		}
 		if g != nil && (longest == nil || g.Length() > longest.Length()) {
-			of, longest = s, g
+			clusterOfLongest, longest = cluster, g
 		}
 	}
 	if longest != nil {
-		return writeScript(of, longest, o), nil
+		return writeScript(clusterOfLongest, longest, o), nil
 	}
 	if len(known) == 0 {
 		return "", ErrNoElection
@@ -49,15 +49,15 @@ func (r *Reader) Script(term uint64, o Options) (string, error) {
 // gapEndedByTerm returns the gap that ended with the election for a term, or the longest gap if term is 0. For
 // the first leader it returns an empty gap without a previous leader. It returns nil if the logs show no
 // such election.
-func gapEndedByTerm(an *analysis.Cluster, term uint64) *analysis.LeaderGap {
-	ended := analysis.Filter(an.Gaps, func(g *analysis.LeaderGap) bool { return g.After != nil })
+func gapEndedByTerm(cluster *analysis.Cluster, term uint64) *analysis.LeaderGap {
+	ended := analysis.Filter(cluster.Gaps, func(g *analysis.LeaderGap) bool { return g.After != nil })
 	if g := analysis.First(ended, func(g *analysis.LeaderGap) bool { return g.After.Term == term }); g != nil {
 		return g
 	}
 	if term == 0 && len(ended) > 0 {
 		return slices.MaxFunc(ended, func(a, b *analysis.LeaderGap) int { return cmp.Compare(a.Length(), b.Length()) })
 	}
-	for _, r := range an.Leaderships {
+	for _, r := range cluster.Leaderships {
 		if !r.PredatesLogs && (r.Term == term || term == 0) {
 			return &analysis.LeaderGap{After: r, From: r.From, To: r.From}
 		}
@@ -82,10 +82,10 @@ type scriptWriter struct {
 	term  int // the highest term in the simulated cluster
 }
 
-func writeScript(d *analysis.Cluster, g *analysis.LeaderGap, o Options) string {
-	v, done := wording.NewVoice(d, o.Anonymous)
+func writeScript(cluster *analysis.Cluster, g *analysis.LeaderGap, o Options) string {
+	v, done := wording.NewVoice(cluster, o.Anonymous)
 	defer done()
-	p := &scriptWriter{Voice: v, down: map[*analysis.Member]bool{}, nodes: scriptMembers(d, g)}
+	p := &scriptWriter{Voice: v, down: map[*analysis.Member]bool{}, nodes: scriptMembers(cluster, g)}
 	likely := *g
 	likely.Cause, g = g.LikelyCause(), &likely
 	p.writeHeader(g)
@@ -106,13 +106,13 @@ func writeScript(d *analysis.Cluster, g *analysis.LeaderGap, o Options) string {
 	if p.writeOldLeaderReturn(g) {
 		p.line("run until %s.leader = %s within 5s", p.node(g.Before.Leader), p.node(g.After.Leader))
 	}
-	p.writeRemedy(g)
+	p.writeSuggestion(g)
 	return p.String()
 }
 
 // scriptMembers returns the members that a script needs: those that the election is about, and as many
 // other voters as a simulated cluster can have.
-func scriptMembers(an *analysis.Cluster, g *analysis.LeaderGap) []*analysis.Member {
+func scriptMembers(cluster *analysis.Cluster, g *analysis.LeaderGap) []*analysis.Member {
 	needed := []*analysis.Member{g.After.Leader}
 	if g.Before != nil {
 		needed = append(needed, g.Before.Leader)
@@ -120,8 +120,8 @@ func scriptMembers(an *analysis.Cluster, g *analysis.LeaderGap) []*analysis.Memb
 	if g.Disruptor != nil {
 		needed = append(needed, g.Disruptor)
 	}
-	for _, id := range an.MembershipAt(g.From).Voters {
-		needed = append(needed, an.ByID[id])
+	for _, id := range cluster.MembershipAt(g.From).Voters {
+		needed = append(needed, cluster.ByID[id])
 	}
 	var nodes []*analysis.Member
 	for _, m := range needed {
@@ -130,7 +130,7 @@ func scriptMembers(an *analysis.Cluster, g *analysis.LeaderGap) []*analysis.Memb
 		}
 	}
 	slices.SortFunc(nodes, func(a, b *analysis.Member) int {
-		return cmp.Compare(slices.Index(an.Members, a), slices.Index(an.Members, b))
+		return cmp.Compare(slices.Index(cluster.Members, a), slices.Index(cluster.Members, b))
 	})
 	return nodes
 }
@@ -339,8 +339,8 @@ func (sw *scriptWriter) writeOldLeaderReturn(g *analysis.LeaderGap) bool {
 	return true
 }
 
-// writeRemedy suggests a change that would have helped, unless the cluster has it already.
-func (sw *scriptWriter) writeRemedy(g *analysis.LeaderGap) {
+// writeSuggestion suggests a change that would have helped, unless the cluster has it already.
+func (sw *scriptWriter) writeSuggestion(g *analysis.LeaderGap) {
 	more := len(sw.nodes) + 2
 	switch {
 	case g.Cause == analysis.CauseHigherTerm && !sw.Cluster.PreVote:

@@ -25,10 +25,10 @@ func (w *reportWriter) writeSeen() {
 			w.out.Seen = append(w.out.Seen, w.describeStart(m, start))
 		}
 	}
-	logs, ofEtcd := w.Cluster.Logs, w.Cluster.Logs.FilesFromEtcd()
+	logs, isFromEtcd := w.Cluster.Logs, w.Cluster.Logs.FilesFromEtcd()
 	w.out.Seen = append(w.out.Seen, describeEndings(w.Voice, func(file int) bool {
-		isOfOther := slices.ContainsFunc(w.Cluster.Neighbours, func(an *analysis.Cluster) bool { return an.Sources[file] })
-		return w.Cluster.Sources[file] || !isOfOther && (ofEtcd[file] || logs.Files[file].HasError())
+		isFromOtherCluster := slices.ContainsFunc(w.Cluster.Neighbours, func(an *analysis.Cluster) bool { return an.Sources[file] })
+		return w.Cluster.Sources[file] || !isFromOtherCluster && (isFromEtcd[file] || logs.Files[file].HasError())
 	})...)
 }
 
@@ -67,17 +67,17 @@ type logEnding struct {
 // endingsOf returns the endings of the logs in some files.
 func endingsOf(logs *reading.Logs, isWanted func(file int) bool) (all []logEnding) {
 	files := make([]int, len(logs.Files))
-	for file, place := range logs.FileOrder() {
-		files[place] = file
+	for file, position := range logs.FileOrder() {
+		files[position] = file
 	}
-	places := map[[2]string]int{}
+	indexOf := map[[2]string]int{}
 	for _, file := range analysis.Filter(files, isWanted) {
 		for _, e := range logs.Files[file].Endings {
 			key := [2]string{logs.Files[file].Rotation, e.Writer}
-			if _, has := places[key]; !has {
-				places[key], all = len(all), append(all, logEnding{})
+			if _, has := indexOf[key]; !has {
+				indexOf[key], all = len(all), append(all, logEnding{})
 			}
-			last := &all[places[key]]
+			last := &all[indexOf[key]]
 			last.Writer, last.Last, last.lineFile = e.Writer, e.Last, file
 			if e.Error.Line > 0 {
 				last.Error, last.errorFile = e.Error, file
@@ -113,8 +113,8 @@ func describeEndings(v *wording.Voice, isWanted func(file int) bool) (claims []C
 	return claims
 }
 
-// refusal returns ErrNoRaft, with the endings of the texts that have an error.
-func (r *Reader) refusal(o Options) error {
+// noRaftError returns ErrNoRaft, with the endings of the texts that have an error.
+func (r *Reader) noRaftError(o Options) error {
 	v, done := wording.NewVoice(&analysis.Cluster{Logs: &r.logs}, o.Anonymous)
 	defer done()
 	all := []error{ErrNoRaft}

@@ -17,7 +17,7 @@ import (
 
 // describeCause describes the finding for a row of the table of causes.
 func (w *reportWriter) describeCause(f *analysis.Finding, known *analysis.KnownCause) (d description) {
-	d.summary = w.nameCause(f, known)
+	d.ifMain = w.nameCause(f, known)
 	count := 0
 	for _, line := range f.Lines {
 		count += int(line.Count)
@@ -34,19 +34,19 @@ func (w *reportWriter) describeCause(f *analysis.Finding, known *analysis.KnownC
 		if m := w.Cluster.WriterOf(known.Quoted); m != nil && (len(f.Members) > 1 || !strings.Contains(f.Row.Says, "{member}")) {
 			log += " of " + m.Name
 		}
-		d.summary = append(d.summary, w.claim([]*fact.Fact{known.Quoted}, "%s says %s.", log, quotation))
+		d.ifMain = append(d.ifMain, w.claim([]*fact.Fact{known.Quoted}, "%s says %s.", log, quotation))
 	}
-	d.summary = append(d.summary, w.explainEnd(f, known)...)
+	d.ifMain = append(d.ifMain, w.explainCauseEnd(f, known)...)
 	isOtherLine := func(line *fact.Fact) bool { return line.Member == 0 || line.Kind != fact.SlowDisk }
 	hasOwnIncident := f.ID == analysis.IDSlowDisk && !slices.ContainsFunc(f.Lines, isOtherLine) // see slowDiskIncident
 	if !hasOwnIncident && !known.ToldByCampaigns {
-		d.incident = Incident{When: w.When(f.Lines[0]), Title: strings.TrimPrefix(wording.NamesOf(f.Members)+": "+f.Row.Label, ": "), Claims: append(slices.Clone(d.summary), w.claim(f.Lines, "%s.", evidence))}
+		d.incident = Incident{When: w.When(f.Lines[0]), Title: strings.TrimPrefix(wording.NamesOf(f.Members)+": "+f.Row.Label, ": "), Claims: append(slices.Clone(d.ifMain), w.claim(f.Lines, "%s.", evidence))}
 		if f.ID == cause.ClusterIDMismatch && !w.Anonymous {
 			d.incident.Claims = append(d.incident.Claims, w.listClusterIDs(f.Lines)...)
 		}
 	}
 	if f.ID == cause.EntriesDiscarded { // No other trouble may hide that writes can be lost.
-		d.effect = d.summary
+		d.ifNotMain = d.ifMain
 	}
 	return d
 }
@@ -69,7 +69,7 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 	}
 	isOther := func(m *analysis.Member) bool { return !slices.Contains(blocked, m) }
 	namesNobody := f.IsObstacle() && known.Founder == nil && !strings.Contains(f.Row.Says, "{")
-	switch ends := w.commonEnds(f.Lines); {
+	switch ends := w.commonEndpoints(f.Lines); {
 	case len(blocked) == 0 && namesNobody && len(ends) == 1:
 		verdict.Text += ". This affected connections to or from " + wording.NamesOf(ends)
 	case len(blocked) == 0:
@@ -104,16 +104,16 @@ func (w *reportWriter) listClusterIDs(lines []*fact.Fact) (claims []Claim) {
 	return claims
 }
 
-// commonEnds returns the members that are an end of every connection that some lines name.
-func (w *reportWriter) commonEnds(lines []*fact.Fact) []*analysis.Member {
+// commonEndpoints returns the members that are an end of every connection that some lines name.
+func (w *reportWriter) commonEndpoints(lines []*fact.Fact) []*analysis.Member {
 	lines = analysis.Filter(lines, func(f *fact.Fact) bool { return f.Peer != 0 })
 	return analysis.Filter(w.Cluster.Members, func(m *analysis.Member) bool {
 		return len(lines) > 0 && !slices.ContainsFunc(lines, func(f *fact.Fact) bool { return f.Member != m.ID && f.Peer != m.ID })
 	})
 }
 
-// explainEnd says what the logs show about the end of a known cause.
-func (w *reportWriter) explainEnd(f *analysis.Finding, known *analysis.KnownCause) []Claim {
+// explainCauseEnd says what the logs show about the end of a known cause.
+func (w *reportWriter) explainCauseEnd(f *analysis.Finding, known *analysis.KnownCause) []Claim {
 	last := f.Lines[len(f.Lines)-1:]
 	at, since := w.FormatTime(w.Cluster.TimeOf(last[0]), true), wording.FormatDuration(w.Cluster.End-w.Cluster.TimeOf(last[0]))
 	switch {
@@ -142,15 +142,15 @@ func (w *reportWriter) explainCleared(f *fact.Fact) Claim {
 
 // summariseClearedAlarms tells of the alarms that were cleared, if no finding tells of their trouble.
 func (w *reportWriter) summariseClearedAlarms() (claims []Claim) {
-	told := map[cause.Topic]bool{}
+	covered := map[cause.Topic]bool{}
 	for _, f := range w.Cluster.Findings {
 		if f.Row != nil {
-			told[f.Row.Topic] = true
+			covered[f.Row.Topic] = true
 		}
 	}
 	for _, f := range slices.Backward(w.Cluster.Signs) {
-		if row := f.Cause(); row.Ends && !told[row.Topic] {
-			claims, told[row.Topic] = append(claims, w.explainCleared(f)), true
+		if row := f.Cause(); row.Ends && !covered[row.Topic] {
+			claims, covered[row.Topic] = append(claims, w.explainCleared(f)), true
 		}
 	}
 	return claims

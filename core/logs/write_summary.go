@@ -27,12 +27,12 @@ func (w *reportWriter) writeSummary() {
 	}
 	for i, f := range w.Cluster.Findings {
 		if f.Main {
-			add(w.descriptions[i].summary...)
+			add(w.descriptions[i].ifMain...)
 		}
 	}
 	for i, f := range w.Cluster.Findings {
 		if !f.Main && len(w.out.Summary) > 0 {
-			add(w.descriptions[i].effect...)
+			add(w.descriptions[i].ifNotMain...)
 		}
 	}
 	add(w.summariseMixing()...)
@@ -98,7 +98,7 @@ func (w *reportWriter) summariseLeader() []Claim {
 	}
 	c := w.claim([]*fact.Fact{r.Began}, "%s is the last leader in these logs.", r.Leader.Name)
 	if w.Cluster.End > 0 {
-		c.Text = fmt.Sprintf("%s became the leader at %s. %s.", r.Leader.Name, w.FormatStart(r), w.describeSilence(r.Leader))
+		c.Text = fmt.Sprintf("%s became the leader at %s. %s.", r.Leader.Name, w.FormatStart(r), w.describeNoLaterElection(r.Leader))
 	}
 	isBlocked := w.Cluster.Current(func(f *analysis.Finding) bool {
 		return f.Rank == cause.Blocking || f.Rank == cause.Fatal && len(f.Members) == 0
@@ -109,8 +109,8 @@ func (w *reportWriter) summariseLeader() []Claim {
 	return []Claim{c}
 }
 
-// describeSilence says up to when the logs show no election. A leader that freezes writes nothing, so the end of its own log matters.
-func (w *reportWriter) describeSilence(leader *analysis.Member) string {
+// describeNoLaterElection says up to when the logs show no election. A leader that freezes writes nothing, so the end of its own log matters.
+func (w *reportWriter) describeNoLaterElection(leader *analysis.Member) string {
 	text := "No later election appears in " + w.ProgramName() + "'s logs, which end at " + w.FormatTime(w.Cluster.End, true)
 	if n := len(leader.Processes); n > 0 && leader.Processes[n-1].To < w.Cluster.End-w.Cluster.ElectionTimeout {
 		text += ". The log of " + leader.Name + " ends earlier, at " + w.FormatTime(leader.Processes[n-1].To, true)
@@ -144,16 +144,16 @@ func (w *reportWriter) summariseChanges() (claims []Claim) {
 // summariseSnapshots names the members that needed a snapshot.
 func (w *reportWriter) summariseSnapshots() []Claim {
 	var behind []*analysis.Member
-	var copies []*fact.Fact
+	var proofs []*fact.Fact
 	for _, f := range w.Cluster.Facts {
 		if m := w.Cluster.SnapshotReceiver(f); m != nil && !slices.Contains(behind, m) {
-			behind, copies = append(behind, m), append(copies, f)
+			behind, proofs = append(behind, m), append(proofs, f)
 		}
 	}
 	if len(behind) == 0 {
 		return nil
 	}
-	return []Claim{w.claim(copies, "%s fell far enough behind to need a snapshot from the leader.", wording.NamesOf(behind))}
+	return []Claim{w.claim(proofs, "%s fell far enough behind to need a snapshot from the leader.", wording.NamesOf(behind))}
 }
 
 // summariseMembership tells of the changes of the membership.
@@ -267,11 +267,11 @@ func (w *reportWriter) summariseMixing() []Claim {
 		return nil
 	}
 	names := analysis.Map(w.Cluster.MixedFiles, func(file int) string { return quote.File(w.Files[file]) })
-	open := "tell whether the cluster is healthy, or whose data needs repair"
+	limitation := "tell whether the cluster is healthy, or whose data needs repair"
 	if w.Cluster.HidesStops {
-		open = "tell which member stopped, whether the stop was planned, or whose data needs repair"
+		limitation = "tell which member stopped, whether the stop was planned, or whose data needs repair"
 	}
 	const text = "%s may mix lines from several members, or come from a host that has a copy of another member's data directory. " +
 		"Some lines do not show which member wrote them, so this report cannot %s."
-	return []Claim{w.claim(nil, text, wording.ListFiles(names), open)}
+	return []Claim{w.claim(nil, text, wording.ListFiles(names), limitation)}
 }

@@ -71,34 +71,34 @@ func (w *reportWriter) mentionUnexplained(add func(...Claim)) {
 	}
 	all := w.Cluster.Unexplained.Sorted()
 	crashed := slices.ContainsFunc(w.Cluster.Findings, func(f *analysis.Finding) bool { return f.Rank == cause.Fatal }) // which accounts for a stack trace
-	known, unknown := 0, w.Cluster.Unexplained.Dropped
+	withLevel, withoutLevel := 0, w.Cluster.Unexplained.Dropped
 	for _, t := range all {
 		switch {
 		case t.Severity == reading.SeverityFatal && crashed: // The first error has been quoted, and the others follow from it.
 		case t.Severity < reading.SeverityUnknown:
-			known += t.Count
+			withLevel += t.Count
 		case t.Severity != reading.SeverityTrace || !crashed:
-			unknown += t.Count
+			withoutLevel += t.Count
 		}
 	}
-	if known+unknown == 0 {
+	if withLevel+withoutLevel == 0 {
 		return
 	}
 	var parts []string
-	if known > 0 {
-		parts = append(parts, english.CountInProse(known, "warning")+english.Choose(known, " or error", " or errors"))
+	if withLevel > 0 {
+		parts = append(parts, english.CountInProse(withLevel, "warning")+english.Choose(withLevel, " or error", " or errors"))
 	}
 	switch {
-	case unknown > 0 && known > 0:
-		parts = append(parts, english.CountInProse(unknown, "other line"))
-	case unknown > 0:
-		parts = append(parts, english.CountInProse(unknown, "line"))
+	case withoutLevel > 0 && withLevel > 0:
+		parts = append(parts, english.CountInProse(withoutLevel, "other line"))
+	case withoutLevel > 0:
+		parts = append(parts, english.CountInProse(withoutLevel, "line"))
 	}
 	text := fmt.Sprintf("The logs contain %s that this report cannot explain.", say.List(parts))
 	if len(all) > 0 && len(w.Cluster.Findings) == 0 && w.isWorthQuoting(all[0]) {
 		which := "The most frequent message is"
 		switch {
-		case known+unknown == 1:
+		case withLevel+withoutLevel == 1:
 			which = "The message is"
 		case all[0].Severity == reading.SeverityFatal:
 			which = "The most serious message is"

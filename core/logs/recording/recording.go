@@ -83,11 +83,11 @@ func (r *Recording) Frame(moment int) *view.Frame {
 	}
 	for n, name := range r.Names {
 		id := core.NodeID(n + 1)
-		of := r.momentsByNode[n]
-		last := sort.SearchInts(of, moment+1) - 1
+		moments := r.momentsByNode[n]
+		last := sort.SearchInts(moments, moment+1) - 1
 		state := State{Up: true}
 		if last >= 0 {
-			state = r.Moments[of[last]].State
+			state = r.Moments[moments[last]].State
 		}
 		f.Nodes[n] = state.node(id, name)
 	}

@@ -55,11 +55,11 @@ const Page = "index.html"
 // linesShown is how many lines the text cites for each passage.
 const linesShown = 4
 
-// leadMax is how many sentences the text has between the verdict and the advice, so that the first command is among its first ten lines.
-const leadMax = 3
+// leadSentencesMax is how many sentences the text has between the verdict and the advice, so that the first command is among its first ten lines.
+const leadSentencesMax = 3
 
-// withShortLead returns the passages in the order of the text, in which the advice comes before the rest of a long summary.
-func (r Report) withShortLead() Report {
+// withEarlyAdvice returns the passages in the order of the text, in which the advice comes before the rest of a long summary.
+func (r Report) withEarlyAdvice() Report {
 	summary, end := 0, 0
 	for i, p := range r {
 		if p.Kind == Summary {
@@ -69,7 +69,7 @@ func (r Report) withShortLead() Report {
 		}
 	}
 	hasCode := func(p Passage) bool { return p.Kind == Step && strings.Contains(p.Text, "`") }
-	if summary <= 1+leadMax || end < summary || !slices.ContainsFunc(r, hasCode) {
+	if summary <= 1+leadSentencesMax || end < summary || !slices.ContainsFunc(r, hasCode) {
 		return r
 	}
 	risks := 0
@@ -80,7 +80,7 @@ func (r Report) withShortLead() Report {
 	}
 	lead, rest := Report{r[0], r[1]}, Report{{Kind: Section, Text: "What else the logs show"}}
 	for _, p := range r[2:summary] { // Warnings come before other sentences.
-		room := 1 + leadMax - len(lead)
+		room := 1 + leadSentencesMax - len(lead)
 		if p.Status == Risk && room > 0 || room > risks {
 			lead = append(lead, p)
 		} else {
@@ -96,7 +96,7 @@ func (r Report) withShortLead() Report {
 // String returns the report as text, which Markdown also displays well.
 func (r Report) String() string {
 	var b strings.Builder
-	r = r.withShortLead()
+	r = r.withEarlyAdvice()
 	for i, p := range r {
 		switch p.Kind {
 		case Summary:

@@ -62,15 +62,15 @@ func For(v *wording.Voice) []Step {
 	w.addRemedies(isUrgent)
 	w.add(w.missingMemberAdvice()...)
 	w.add(repair...)
-	w.offer(w.generalAdvice()...)
-	w.offer(w.stopAdvice()...)
-	w.offer(w.heartbeatAdvice()...)
+	w.addIfRoom(w.otherProgramAdvice()...)
+	w.addIfRoom(w.stopAdvice()...)
+	w.addIfRoom(w.heartbeatAdvice()...)
 	w.addRemedies(func(f *analysis.Finding) bool { return !isUrgent(f) })
-	for _, s := range w.sideAdvice() {
-		w.offer(s)
+	for _, s := range w.minorAdvice() {
+		w.addIfRoom(s)
 	}
 	w.add(w.collectAdvice()...)
-	w.offer(w.examineAdvice()...)
+	w.addIfRoom(w.examineAdvice()...)
 	w.addLastResort()
 	w.addCaution()
 	return w.steps
@@ -85,7 +85,7 @@ func isUrgent(f *analysis.Finding) bool {
 func (w *adviser) addRemedies(fits func(*analysis.Finding) bool) {
 	for _, f := range w.Cluster.Findings {
 		if f.Main && fits(f) {
-			w.offer(w.remedy(f)...)
+			w.addIfRoom(w.remedy(f)...)
 		}
 	}
 }
@@ -93,8 +93,8 @@ func (w *adviser) addRemedies(fits func(*analysis.Finding) bool) {
 // stepsMax is the number of steps after which the advice begins no further remedy. It never cuts one short.
 const stepsMax = 4
 
-// offer adds the steps of a remedy, unless the advice is long already.
-func (w *adviser) offer(remedy ...Step) {
+// addIfRoom adds the steps of a remedy, unless the advice is long already.
+func (w *adviser) addIfRoom(remedy ...Step) {
 	if len(w.steps) < stepsMax {
 		w.add(remedy...)
 	}
@@ -106,9 +106,9 @@ func (w *adviser) add(steps ...Step) {
 		s, fits := w.fitToProgram(s)
 		before, after, hasCaution := strings.Cut(s.Text, cause.Caution)
 		switch {
-		case !fits || w.says(before):
+		case !fits || w.hasText(before):
 			continue
-		case w.says(cause.Caution):
+		case w.hasText(cause.Caution):
 			s.Text = before + after
 		case hasCaution && w.IsEtcd() && !isManaged(w.Cluster):
 			s.Text = before + cause.Caution + compareMembers + after

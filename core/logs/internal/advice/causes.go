@@ -13,8 +13,8 @@ import (
 func (w *adviser) causeRemedy(f *analysis.Finding, known *analysis.KnownCause) (all []Step) {
 	remedy := f.Row.Remedy
 	isAboutPeer := f.Row.Peers != 0 || f.ID == cause.RemovedPeerCalls
-	isPassing := isAboutPeer || f.Row.Passes || known.Settled != nil
-	switch mayRecur := known.OwnRank >= cause.Degraded && !isPassing; {
+	isTransient := isAboutPeer || f.Row.Passes || known.Settled != nil
+	switch mayRecur := known.OwnRank >= cause.Degraded && !isTransient; {
 	case known.Cleared != nil:
 		remedy = known.Cleared.Cause().Remedy
 	case known.IsStale && f.Row.MayNeed == cause.ReplaceDiffering:
@@ -58,7 +58,7 @@ func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 	last := f.Lines[len(f.Lines)-1]
 	name := w.Object(last)
 	switch {
-	case need == cause.ReplaceDiffering && w.plan.only != IfHashDiffers:
+	case need == cause.ReplaceDiffering && w.plan.condition != IfHashDiffers:
 		return []Step{w.compareHashes()}
 	case need == cause.MakeRoom && w.plan.repair != Compact:
 		step := fromTable(cause.CheckAlarm, w.Placeholders(f.Lines))
@@ -72,7 +72,7 @@ func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 			"Don't start any member under its old identity with an empty or outdated data directory."}}
 	case w.Cluster.IsMixed():
 		return nil
-	case needsPatch(last, w.Cluster.Logs.ProcessOf(last).Settings.Release):
+	case isFixedByPatchRelease(last, w.Cluster.Logs.ProcessOf(last).Settings.Release):
 		s := w.newServer(name, "", nil, w.Cluster.Logs.ProcessOf(last).Settings)
 		note := ""
 		if isManaged(w.Cluster) || !w.Cluster.ShowsSettings() {
@@ -91,7 +91,7 @@ func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 			"Keep the old directory, and start the member only after `etcdctl member add`.", name)}}
 	}
 	return []Step{{Text: fmt.Sprintf("Check whether %s still fails. These logs don't show whether it does, so don't change any data directory yet. "+
-		"%s shows which members are running. If %[1]s is still down, create a new report from the complete logs of all members.", name, w.statusOf(w.members()))}}
+		"%s shows which members are running. If %[1]s is still down, create a new report from the complete logs of all members.", name, w.statusCommand(w.members()))}}
 }
 
 const followAlarmProcedure = "Follow the program's own procedure for this alarm, and back up its data first. Writes fail until the alarm is cleared."

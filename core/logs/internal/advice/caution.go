@@ -29,14 +29,14 @@ func (w *adviser) addCaution() {
 	case empty == nil:
 	case !isAlone && (mayStart || slices.ContainsFunc(kept, w.isDown)):
 		question += "If it was an accident, a member that is down " +
-			"may have the only copy of some writes. In that case, skip the other steps, stop client writes, and " + w.holdStill()
+			"may have the only copy of some writes. In that case, skip the other steps, stop client writes, and " + w.startNothingClause()
 		w.add(Step{Text: question + cause.Caution, general: cause.AsItIs})
 		w.steps = slices.Insert(slices.Clone(w.steps[:n]), max(start, 0), w.steps[n:]...)
 	case n < stepsMax || start < 0:
 		w.add(Step{Text: question + "If it was an accident, stop client writes, because the data may be on a volume that is missing." + cause.Caution, general: cause.AsItIs})
 	}
 	isDown := hasFailed || slices.ContainsFunc(w.Cluster.Members, w.isDown) || slices.ContainsFunc(w.Cluster.Members, w.Cluster.EndsWithError)
-	if isDown && !w.says(cause.Caution) {
+	if isDown && !w.hasText(cause.Caution) {
 		w.add(Step{Text: "Protect the data of any member that is down." + cause.Caution, general: cause.AsItIs})
 	}
 }
@@ -55,9 +55,9 @@ func (w *adviser) isDown(m *analysis.Member) bool {
 	return m.HasLog && !w.Cluster.IsRunning(m) || slices.Contains(w.Cluster.MissingMembers(), m)
 }
 
-// holdStill returns the end of a sentence that says what to do if a member has lost its data while another is down.
-func (w *adviser) holdStill() string {
-	return "don't start any member; instead, copy every data directory and follow " + w.recovery() + "."
+// startNothingClause returns the end of a sentence that says what to do if a member has lost its data while another is down.
+func (w *adviser) startNothingClause() string {
+	return "don't start any member; instead, copy every data directory and follow " + w.recoveryProcedure() + "."
 }
 
 // addLastResort points to the manual if the cluster has no majority. Logs cannot show whether the missing members can return.
@@ -65,14 +65,14 @@ func (w *adviser) addLastResort() {
 	isPlanned := len(w.Cluster.Shutdown) > 0 && len(w.Cluster.Findings) == 0
 	lacksFollowers := len(w.Cluster.Leaderships) > 0 && w.Cluster.HasTooFewFollowers()
 	isStuck := w.Cluster.LacksMajority() || w.Cluster.EndsLeaderless() || lacksFollowers
-	isSaid := w.says(manual) && !w.says(w.holdStill()) // That sentence is about another case.
+	isSaid := w.hasText(recoveryManual) && !w.hasText(w.startNothingClause()) // That sentence is about another case.
 	if isStuck && !isPlanned && !isSaid {
-		text := "If you cannot get a quorum of members running with their data, copy every data directory. Then follow " + w.recovery() + "."
+		text := "If you cannot get a quorum of members running with their data, copy every data directory. Then follow " + w.recoveryProcedure() + "."
 		w.add(Step{Text: text, Link: recoveryLink})
 	}
 }
 
-// says reports whether one of the steps so far contains the given text.
-func (w *adviser) says(text string) bool {
+// hasText reports whether one of the steps so far contains the given text.
+func (w *adviser) hasText(text string) bool {
 	return slices.ContainsFunc(w.steps, func(s Step) bool { return strings.Contains(s.Text, text) })
 }

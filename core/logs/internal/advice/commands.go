@@ -30,8 +30,8 @@ const (
 	unknownName = "NAME"
 )
 
-// word returns a value from the logs for a command, or a placeholder. All such values pass through it.
-func (w *adviser) word(value, placeholder string) string {
+// shellWord returns a value from the logs for a command, or a placeholder. All such values pass through it.
+func (w *adviser) shellWord(value, placeholder string) string {
 	if word, ok := quote.Shell(value); ok && !w.Anonymous {
 		return word
 	}
@@ -39,14 +39,14 @@ func (w *adviser) word(value, placeholder string) string {
 }
 
 func (w *adviser) newServer(label, name string, m *analysis.Member, s fact.Settings) server {
-	found := server{label: label, name: w.word(name, unknownName), id: unknownID, peerURLs: w.word(s.PeerURLs, "PEER_URL")}
-	found.dataDir = w.word(strings.TrimRight(s.DataDir, "/"), "FOLDER")
+	found := server{label: label, name: w.shellWord(name, unknownName), id: unknownID, peerURLs: w.shellWord(s.PeerURLs, "PEER_URL")}
+	found.dataDir = w.shellWord(strings.TrimRight(s.DataDir, "/"), "FOLDER")
 	if m != nil {
-		found.id = w.word(w.FormatID(m.ID), unknownID)
+		found.id = w.shellWord(w.FormatID(m.ID), unknownID)
 		found.isLearner = slices.Contains(w.Cluster.MembershipAt(w.Cluster.End).Learners, m.ID)
 	}
 	if s.WALDir != "" {
-		found.walDir = w.word(strings.TrimRight(s.WALDir, "/"), "WAL_FOLDER")
+		found.walDir = w.shellWord(strings.TrimRight(s.WALDir, "/"), "WAL_FOLDER")
 	}
 	return found
 }
@@ -79,7 +79,7 @@ func (w *adviser) etcdctl(members ...*analysis.Member) (command string, reachesA
 			urls = append(urls, url)
 		}
 	}
-	if endpoints := w.word(strings.Join(urls, ","), ""); endpoints != "" && !w.Cluster.IsMixed() {
+	if endpoints := w.shellWord(strings.Join(urls, ","), ""); endpoints != "" && !w.Cluster.IsMixed() {
 		return "etcdctl --endpoints " + endpoints, len(urls) == len(members)
 	}
 	return "etcdctl", false
@@ -90,12 +90,12 @@ func (w *adviser) etcdctlForAll(members []*analysis.Member, arguments string) st
 	if command, reachesAll := w.etcdctl(members...); reachesAll {
 		return command + " " + arguments
 	}
-	return w.ask() + " " + arguments + " --cluster"
+	return w.sourceEtcdctl() + " " + arguments + " --cluster"
 }
 
 // etcdctlNotes says what else the commands of etcdctl need.
 func (w *adviser) etcdctlNotes() (text string) {
-	if !w.knowsSource() {
+	if !w.knowsSourceURL() {
 		text += " Run the `etcdctl` commands in the following steps on a member that responds."
 	}
 	if w.Cluster.Release().Before(3_04_000) {
@@ -108,8 +108,8 @@ func (w *adviser) etcdctlNotes() (text string) {
 	return text
 }
 
-// stamp returns a suffix that keeps the files of this repair apart from those of an earlier one: the time at which the logs end.
-func (w *adviser) stamp() string {
+// fileSuffix returns a suffix that keeps the files of this repair apart from those of an earlier one: the time at which the logs end.
+func (w *adviser) fileSuffix() string {
 	if w.Cluster.End == 0 {
 		return "before-repair"
 	}
@@ -117,23 +117,23 @@ func (w *adviser) stamp() string {
 	return fmt.Sprintf("%02d%02d-%02d%02d%02d", month, day, clock/record.Hour, clock/record.Minute%60, clock/record.Second%60)
 }
 
-// withData returns a command that passes a server's data to cp or mv, with a suffix for the new name. That is inside the data folder,
+// dataCommand returns a command that passes a server's data to cp or mv, with a suffix for the new name. That is inside the data folder,
 // where etcd ignores it: the folder may be a mount point, and in a container nothing outside it lasts.
-func (w *adviser) withData(program string, s server, suffix string) string {
-	command := fmt.Sprintf("%s %s/member %[2]s/member.%s-%s", program, s.dataDir, suffix, w.stamp())
+func (w *adviser) dataCommand(program string, s server, suffix string) string {
+	command := fmt.Sprintf("%s %s/member %[2]s/member.%s-%s", program, s.dataDir, suffix, w.fileSuffix())
 	if s.walDir != "" {
-		command += fmt.Sprintf(" && %s %s %[2]s.%s-%s", program, s.walDir, suffix, w.stamp())
+		command += fmt.Sprintf(" && %s %s %[2]s.%s-%s", program, s.walDir, suffix, w.fileSuffix())
 	}
 	return command
 }
 
-func (w *adviser) copyData(s server) string { return w.withData("cp -a", s, "copy") }
+func (w *adviser) copyData(s server) string { return w.dataCommand("cp -a", s, "copy") }
 
 // setAside returns a command that takes a server's data out of etcd's way, and deletes nothing.
-func (w *adviser) setAside(s server) string { return w.withData("mv", s, "old") }
+func (w *adviser) setAside(s server) string { return w.dataCommand("mv", s, "old") }
 
-// statusOf returns a phrase with the command that shows the status of some members. Only a cluster with a leader can list its members.
-func (w *adviser) statusOf(members []*analysis.Member) string {
+// statusCommand returns a phrase with the command that shows the status of some members. Only a cluster with a leader can list its members.
+func (w *adviser) statusCommand(members []*analysis.Member) string {
 	const arguments = "endpoint status -w table"
 	if _, reachesAll := w.etcdctl(members...); !reachesAll && w.Cluster.WorkingLeadership() == nil {
 		return "`etcdctl " + arguments + "`, run on each member,"

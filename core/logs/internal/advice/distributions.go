@@ -13,12 +13,12 @@ type distribution struct {
 	status   string // changes nothing, and shows who leads
 	backup   Step
 	repairs  map[Repair]Step // Replace, and Compact unless etcdctl can be used for that
-	copying  string          // copies every data folder
+	copyData string          // copies every data folder
 	recovery Step            // its text only names the procedure
 }
 
-func isManaged(an *analysis.Cluster) bool {
-	_, found := distributions[an.Distribution()]
+func isManaged(cluster *analysis.Cluster) bool {
+	_, found := distributions[cluster.Distribution()]
 	return found
 }
 
@@ -48,7 +48,7 @@ var distributions = map[record.Distribution]distribution{
 				Link: talosDocs + "etcd-maintenance/",
 			},
 		},
-		copying:  "Run `talosctl -n NODE cp /var/lib/etcd FOLDER` for each node.",
+		copyData: "Run `talosctl -n NODE cp /var/lib/etcd FOLDER` for each node.",
 		recovery: Step{Text: "the Talos disaster recovery procedure, which uses `talosctl bootstrap --recover-from`", Link: talosDocs + "disaster-recovery/"},
 	},
 	record.OpenShift: {
@@ -63,7 +63,7 @@ var distributions = map[record.Distribution]distribution{
 				Link: openShiftDocs + "replacing-unhealthy-etcd-member.html",
 			},
 		},
-		copying:  "Copy `/var/lib/etcd` on each control plane host.",
+		copyData: "Copy `/var/lib/etcd` on each control plane host.",
 		recovery: Step{Text: "OpenShift's disaster recovery procedure, which uses `cluster-restore.sh`", Link: openShiftDocs + "disaster_recovery/scenario-2-restoring-cluster-state.html"},
 	},
 	record.K0s: {
@@ -78,7 +78,7 @@ var distributions = map[record.Distribution]distribution{
 				Link: "https://docs.k0sproject.io/stable/remove_controller/",
 			},
 		},
-		copying:  "Copy `/var/lib/k0s/etcd` on each controller.",
+		copyData: "Copy `/var/lib/k0s/etcd` on each controller.",
 		recovery: Step{Text: "the k0s procedure, which uses `k0s restore`", Link: "https://docs.k0sproject.io/stable/backup/"},
 	},
 }
@@ -100,7 +100,7 @@ func rancher(program, service, certificate, docs string) distribution {
 					"`--server` set to another server. Without that flag, it bootstraps a new cluster."),
 			},
 		},
-		copying:  fill("On each server, copy `{server}/db`, which also holds its snapshots, and `{server}/token`."),
+		copyData: fill("On each server, copy `{server}/db`, which also holds its snapshots, and `{server}/token`."),
 		recovery: Step{Text: fill("the {program} procedure, which uses `{program} server --cluster-reset`"), Link: docs},
 	}
 }

@@ -32,7 +32,7 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 	case *analysis.LeaderGap:
 		return w.preventionAdvice(details)
 	case *analysis.LeaderlessPeriod:
-		return []Step{findCut}
+		return []Step{findPartition}
 	case *analysis.Rollback:
 		return w.rollbackRemedy(f, details)
 	case *analysis.ForcedCluster:
@@ -48,14 +48,14 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 		command, _ := w.etcdctl(w.members()...)
 		return []Step{{
 			Text: fmt.Sprintf("Check that all members are in this cluster. `%s` lists them. Keep the old data directories until you know that no write is missing."+compareMembers+" "+
-				"If a member's data differs, or writes keep failing, follow %s.", command+" member list", w.recovery()),
+				"If a member's data differs, or writes keep failing, follow %s.", command+" member list", w.recoveryProcedure()),
 			Link: recoveryLink,
 		}}
 	case analysis.IDTermsSkipped:
 		all := []Step{{Text: "Find out what separated the members before these logs begin.", general: cause.AsItIs}}
 		if len(w.Cluster.Leaderships) == 0 {
 			all[0] = Step{
-				Text:    "Check that the other members are running, and start any that aren't. Then " + w.statusOf(w.members()) + " should show a leader." + cause.Caution,
+				Text:    "Check that the other members are running, and start any that aren't. Then " + w.statusCommand(w.members()) + " should show a leader." + cause.Caution,
 				general: cause.CheckMembers,
 			}
 		}
@@ -73,7 +73,7 @@ func loopRemedy(loop *analysis.RestartLoop) []Step {
 		return nil
 	case last.Exit != nil:
 		return []Step{
-			findSender("Find out who sent the stop signal."),
+			findSignalSender("Find out who sent the stop signal."),
 			{Text: "Check the cgroup driver if Kubernetes reports \"SandboxChanged\". The kubelet and the container runtime must use the same driver.", general: cause.AsItIs},
 		}
 	}
@@ -92,7 +92,7 @@ func (w *adviser) additionRemedy(f *analysis.Finding, a *analysis.Addition) []St
 	if a.Voters > 2 {
 		all = append(all, Step{Text: "Bring back any other voter that is down. The cluster then has a quorum without the new member." + cause.Caution, general: cause.AsItIs})
 	} else if w.plan.repair != Force {
-		all[0].Text += " If you cannot run a member at that address, copy the data directory, and follow " + w.recovery() + "."
+		all[0].Text += " If you cannot run a member at that address, copy the data directory, and follow " + w.recoveryProcedure() + "."
 	}
 	return all
 }
@@ -111,14 +111,14 @@ func (w *adviser) rollbackRemedy(f *analysis.Finding, r *analysis.Rollback) []St
 	case w.plan.repair != 0 || w.Cluster.IsStopExplained(f.Members[0]):
 		return nil
 	}
-	return []Step{{Text: "Find out how the data was lost. Check `--data-dir` and its volume. " + w.statusOf(w.members()) + " shows whether all members have caught up."}}
+	return []Step{{Text: "Find out how the data was lost. Check `--data-dir` and its volume. " + w.statusCommand(w.members()) + " shows whether all members have caught up."}}
 }
 
 // forcedRemedy returns the steps for a forced cluster whose dropped members are not known to have gone on.
 func (w *adviser) forcedRemedy(forced *analysis.ForcedCluster) []Step {
 	all := []Step{{
 		Text: "Keep the dropped members stopped, and do not empty their data directories. Check that no recent write is missing on " +
-			w.Cluster.ByID[forced.Start.Member].Name + ". If a write is missing, follow " + w.recovery() + ".",
+			w.Cluster.ByID[forced.Start.Member].Name + ". If a write is missing, follow " + w.recoveryProcedure() + ".",
 		Link: recoveryLink,
 	}}
 	if m := forced.KeepsFlag; m != nil {

@@ -31,9 +31,9 @@ const (
 
 // plan is what the gate allows. A report has one plan, because each repair changes what the next one needs.
 type plan struct {
-	repair Repair // 0 means that no repair is allowed
-	only   Condition
-	lost   []analysis.Casualty // the servers whose data is of no use to the cluster
+	repair    Repair // 0 means that no repair is allowed
+	condition Condition
+	lost      []analysis.Casualty // the servers whose data is of no use to the cluster
 
 	needsRecovery bool // logs cannot tell whose data to keep
 	needsLeader   bool // the members with intact data may be a majority, but the logs do not show them with a leader
@@ -41,60 +41,60 @@ type plan struct {
 
 // decide returns the plan for a cluster. A repair needs evidence that no gentler step can work, and that the trouble still exists
 // when the logs end.
-func decide(an *analysis.Cluster) plan {
-	if an.Group().Program != record.Etcd {
+func decide(cluster *analysis.Cluster) plan {
+	if cluster.Group().Program != record.Etcd {
 		return plan{} // Other programs have procedures of their own.
 	}
-	lost := serversWithLostData(an)
-	if an.Has(func(f *analysis.Finding) bool { return dividesHistory(an, f) }) || hasForcedOutMajority(an) {
+	lost := serversWithLostData(cluster)
+	if cluster.Has(func(f *analysis.Finding) bool { return showsDivergedData(cluster, f) }) || hasForcedOutMajority(cluster) {
 		return plan{needsRecovery: true, lost: lost}
 	}
-	if len(lost) > 0 && !an.IsMixed() {
-		return planLostData(an, lost)
+	if len(lost) > 0 && !cluster.IsMixed() {
+		return planLostData(cluster, lost)
 	}
-	for _, f := range an.Findings {
-		if p := planFor(an, f); !f.Over && p.repair != 0 {
+	for _, f := range cluster.Findings {
+		if p := planFor(cluster, f); !f.Over && p.repair != 0 {
 			return p
 		}
 	}
 	return plan{}
 }
 
-// dividesHistory reports whether a finding shows that the servers may each have writes that the others lack, and that none of them is
+// showsDivergedData reports whether a finding shows that the servers may each have writes that the others lack, and that none of them is
 // a working majority of the original cluster.
-func dividesHistory(an *analysis.Cluster, f *analysis.Finding) bool {
+func showsDivergedData(cluster *analysis.Cluster, f *analysis.Finding) bool {
 	switch details := f.Details.(type) {
 	case analysis.Split:
 		return len(restoredApart(details)) == 0
 	case *analysis.Rollback:
-		mayHaveElected := details.Elected != nil || an.WorkingLeadership() != nil || an.IsMixed()
+		mayHaveElected := details.Elected != nil || cluster.WorkingLeadership() != nil || cluster.IsMixed()
 		return details.Outcome == analysis.WritesAtRisk && mayHaveElected
 	}
 	return f.ID == analysis.IDPartlyRestored || f.ID == analysis.IDNewCluster
 }
 
 // hasForcedOutMajority reports whether a forced cluster has dropped a majority that went on without it, and has not been rebuilt.
-func hasForcedOutMajority(an *analysis.Cluster) bool {
-	return slices.ContainsFunc(an.Findings, func(f *analysis.Finding) bool {
+func hasForcedOutMajority(cluster *analysis.Cluster) bool {
+	return slices.ContainsFunc(cluster.Findings, func(f *analysis.Finding) bool {
 		forced, is := f.Details.(*analysis.ForcedCluster)
-		return is && (forced.StillRun != nil || forced.LeftBehind && an.MembershipAt(an.End).IsForced())
+		return is && (forced.StillRun != nil || forced.LeftBehind && cluster.MembershipAt(cluster.End).IsForced())
 	})
 }
 
-func planFor(an *analysis.Cluster, f *analysis.Finding) plan {
+func planFor(cluster *analysis.Cluster, f *analysis.Finding) plan {
 	known, _ := f.Details.(*analysis.KnownCause)
 	switch {
 	case known != nil && known.IsStale:
 	case f.ID == cause.DatabaseFull:
-		return planCompaction(an, f)
-	case an.IsMixed(): // The report cannot know whose data a step would destroy.
+		return planCompaction(cluster, f)
+	case cluster.IsMixed(): // The report cannot know whose data a step would destroy.
 	case f.ID == analysis.IDAddedMember:
-		return planForce(an, f.Members[0])
+		return planForce(cluster, f.Members[0])
 	case known == nil:
 	case f.Row.MayNeed == cause.AddAgain:
-		return planReturn(an)
-	case f.Row.MayNeed == cause.ReplaceDiffering && !isManaged(an): // No distribution documents a way to find the member.
-		return plan{repair: Replace, only: IfHashDiffers}
+		return planAddAgain(cluster)
+	case f.Row.MayNeed == cause.ReplaceDiffering && !isManaged(cluster): // No distribution documents a way to find the member.
+		return plan{repair: Replace, condition: IfHashDiffers}
 	}
 	return plan{}
 }
@@ -103,41 +103,41 @@ func planFor(an *analysis.Cluster, f *analysis.Finding) plan {
 const alarmAgeMax = 10 * record.Minute
 
 // planCompaction allows making room in a full database, if the lines about it are recent and from this cluster, and that has a majority.
-func planCompaction(an *analysis.Cluster, f *analysis.Finding) plan {
+func planCompaction(cluster *analysis.Cluster, f *analysis.Finding) plan {
 	isOwn := func(line *fact.Fact) bool {
-		isRecent := line.At == 0 || (an.TimeOf(line)-an.End).Abs() < alarmAgeMax
-		return isRecent && an.Sources[an.Logs.Streams[line.Stream].File]
+		isRecent := line.At == 0 || (cluster.TimeOf(line)-cluster.End).Abs() < alarmAgeMax
+		return isRecent && cluster.Sources[cluster.Logs.Streams[line.Stream].File]
 	}
-	isForeign := len(an.Members) > 0 && !slices.ContainsFunc(f.Lines, isOwn)
-	if isForeign || an.LacksMajority() {
+	isForeign := len(cluster.Members) > 0 && !slices.ContainsFunc(f.Lines, isOwn)
+	if isForeign || cluster.LacksMajority() {
 		return plan{}
 	}
 	return plan{repair: Compact}
 }
 
 // planLostData allows replacing the lost servers if the others can supply their data.
-func planLostData(an *analysis.Cluster, lost []analysis.Casualty) plan {
+func planLostData(cluster *analysis.Cluster, lost []analysis.Casualty) plan {
 	p := plan{lost: lost}
-	isInferred := func(c analysis.Casualty) bool { return !c.Line.EndsProcess() } // Only the others' logs can confirm that.
+	hasNoFatalError := func(c analysis.Casualty) bool { return !c.Line.EndsProcess() } // Only the others' logs can confirm that.
 	switch {
-	case othersLead(an, lost):
+	case othersLead(cluster, lost):
 		p.repair = Replace
-	case leavesNoMajority(an, lostBeforeLastElection(an, lost)): // An election needs a majority, so some of them are back.
+	case leavesNoMajority(cluster, lostBeforeLastElection(cluster, lost)): // An election needs a majority, so some of them are back.
 		return plan{}
-	case leavesNoMajority(an, lost):
+	case leavesNoMajority(cluster, lost):
 		p.needsRecovery = true
-	case an.LacksMajority() || slices.ContainsFunc(lost, isInferred):
+	case cluster.LacksMajority() || slices.ContainsFunc(lost, hasNoFatalError):
 		p.needsLeader = true
 	default:
-		p.repair, p.only = Replace, IfOthersLead
+		p.repair, p.condition = Replace, IfOthersLead
 	}
 	return p
 }
 
 // othersLead reports whether the cluster has a leader and a majority without the lost servers when the logs end.
-func othersLead(an *analysis.Cluster, lost []analysis.Casualty) bool {
-	r := an.WorkingLeadership()
-	if r == nil || !r.Leader.HasLog || an.SpareVotersAt(an.End) < 0 || leavesNoMajority(an, lost) {
+func othersLead(cluster *analysis.Cluster, lost []analysis.Casualty) bool {
+	r := cluster.WorkingLeadership()
+	if r == nil || !r.Leader.HasLog || cluster.SpareVotersAt(cluster.End) < 0 || leavesNoMajority(cluster, lost) {
 		return false
 	}
 	mayBeLeader := func(c analysis.Casualty) bool { return c.Member == nil || c.Member == r.Leader }
@@ -145,45 +145,45 @@ func othersLead(an *analysis.Cluster, lost []analysis.Casualty) bool {
 }
 
 // leavesNoMajority reports whether the voters are known, and too many of them are lost.
-func leavesNoMajority(an *analysis.Cluster, lost []analysis.Casualty) bool {
-	voters := an.ProvenVoters()
+func leavesNoMajority(cluster *analysis.Cluster, lost []analysis.Casualty) bool {
+	voters := cluster.ProvenVoters()
 	left := slices.DeleteFunc(slices.Clone(voters), func(m *analysis.Member) bool { return isLost(m, lost) })
 	unnamed := analysis.Filter(lost, func(c analysis.Casualty) bool { return c.Member == nil })
-	return voters != nil && len(left)-min(len(unnamed), len(an.MembersWithoutLog())) <= len(voters)/2
+	return voters != nil && len(left)-min(len(unnamed), len(cluster.MembersWithoutLog())) <= len(voters)/2
 }
 
 // lostBeforeLastElection returns the lost servers that had failed before the last leader began to lead.
-func lostBeforeLastElection(an *analysis.Cluster, lost []analysis.Casualty) []analysis.Casualty {
-	if len(an.Leaderships) == 0 {
+func lostBeforeLastElection(cluster *analysis.Cluster, lost []analysis.Casualty) []analysis.Casualty {
+	if len(cluster.Leaderships) == 0 {
 		return nil
 	}
-	elected := an.Leaderships[len(an.Leaderships)-1].From
-	return slices.DeleteFunc(slices.Clone(lost), func(c analysis.Casualty) bool { return c.Line.At == 0 || an.TimeOf(c.Line) >= elected })
+	elected := cluster.Leaderships[len(cluster.Leaderships)-1].From
+	return slices.DeleteFunc(slices.Clone(lost), func(c analysis.Casualty) bool { return c.Line.At == 0 || cluster.TimeOf(c.Line) >= elected })
 }
 
-// planReturn allows adding removed members again. After a forced cluster, their data may be the only copy of some writes.
-func planReturn(an *analysis.Cluster) plan {
+// planAddAgain allows adding removed members again. After a forced cluster, their data may be the only copy of some writes.
+func planAddAgain(cluster *analysis.Cluster) plan {
 	isOther := func(c analysis.Casualty) bool { return c.Line.Cause().MayNeed != cause.AddAgain }
-	lost := slices.DeleteFunc(an.Casualties(), isOther)
-	if len(lost) == 0 || an.LacksMajority() || slices.Contains(an.Causes, analysis.IDForcedRestart) {
+	lost := slices.DeleteFunc(cluster.Casualties(), isOther)
+	if len(lost) == 0 || cluster.LacksMajority() || slices.Contains(cluster.Causes, analysis.IDForcedRestart) {
 		return plan{}
 	}
-	return plan{repair: Replace, only: IfWantedBack, lost: lost}
+	return plan{repair: Replace, condition: IfWantedBack, lost: lost}
 }
 
 // planForce allows dropping a second voter that has never run, if it cannot simply be started: a host that refuses connections can
 // run it. The first voter must have run ever since: after a crash, forcing drops the entries whose commit it has not saved, and after
 // any start it gives no status and no backup.
-func planForce(an *analysis.Cluster, added *analysis.Member) plan {
-	isOutOfReach := slices.ContainsFunc(an.Campaigns, func(c *analysis.Campaign) bool {
+func planForce(cluster *analysis.Cluster, added *analysis.Member) plan {
+	isOutOfReach := slices.ContainsFunc(cluster.Campaigns, func(c *analysis.Campaign) bool {
 		peers, _ := c.PeersBy()
 		return !c.Ended && slices.Contains(slices.Concat(peers[analysis.SilenceTimedOut], peers[analysis.SilenceObstacle]), added.ID)
 	})
-	isOfFirst := func(a *analysis.Absence) bool { return a.Member != added }
-	hasStopped := slices.ContainsFunc(an.AbsencesStartingIn(an.MembershipAt(an.End).At, an.End), isOfFirst)
-	mayRun := added.HasLog || !isOutOfReach || an.Has(func(f *analysis.Finding) bool { return f.Row != nil && f.Row.IsAboutCallers() })
-	if mayRun || hasStopped || isManaged(an) || len(an.ProvenVoters()) != 2 {
+	isOfFirstVoter := func(a *analysis.Absence) bool { return a.Member != added }
+	hasStopped := slices.ContainsFunc(cluster.AbsencesStartingIn(cluster.MembershipAt(cluster.End).At, cluster.End), isOfFirstVoter)
+	mayRun := added.HasLog || !isOutOfReach || cluster.Has(func(f *analysis.Finding) bool { return f.Row != nil && f.Row.IsAboutCallers() })
+	if mayRun || hasStopped || isManaged(cluster) || len(cluster.ProvenVoters()) != 2 {
 		return plan{}
 	}
-	return plan{repair: Force, only: IfNeverRuns}
+	return plan{repair: Force, condition: IfNeverRuns}
 }

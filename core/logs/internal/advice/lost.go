@@ -11,19 +11,19 @@ import (
 
 // serversWithLostData returns the servers that no start or setting can bring back into the cluster with the data that they have: it
 // is damaged, rolled back, or that of another cluster.
-func serversWithLostData(an *analysis.Cluster) []analysis.Casualty {
-	lost := slices.DeleteFunc(an.Casualties(), func(c analysis.Casualty) bool { return !hasDamagedData(c) })
+func serversWithLostData(cluster *analysis.Cluster) []analysis.Casualty {
+	lost := slices.DeleteFunc(cluster.Casualties(), func(c analysis.Casualty) bool { return !hasDamagedData(c) })
 	add := func(m *analysis.Member, line *fact.Fact) {
-		if !isLost(m, lost) && !an.WasRemoved(m) {
-			settings := an.Logs.ProcessOf(line).Settings.Or(m.Settings)
+		if !isLost(m, lost) && !cluster.WasRemoved(m) {
+			settings := cluster.Logs.ProcessOf(line).Settings.Or(m.Settings)
 			lost = append(lost, analysis.Casualty{Member: m, Name: m.OwnName, Line: line, Settings: settings})
 		}
 	}
-	for _, f := range an.Findings {
+	for _, f := range cluster.Findings {
 		switch details := f.Details.(type) {
 		case *analysis.Rollback:
 			for i, m := range f.Members {
-				mayCatchUp := details.Outcome != analysis.WritesAtRisk && !f.Lines[i].IsRestoredStart() && !slices.Contains(an.MissingMembers(), m)
+				mayCatchUp := details.Outcome != analysis.WritesAtRisk && !f.Lines[i].IsRestoredStart() && !slices.Contains(cluster.MissingMembers(), m)
 				if !f.Over && !mayCatchUp {
 					add(m, f.Lines[i])
 				}
@@ -36,8 +36,8 @@ func serversWithLostData(an *analysis.Cluster) []analysis.Casualty {
 			if details.Founder == nil || f.Over {
 				continue
 			}
-			for _, a := range an.LastAbsences() {
-				if start := an.OwnClusterStartDuring(a); start != nil && !a.Returned && !an.NeverJoined(a) {
+			for _, a := range cluster.LastAbsences() {
+				if start := cluster.OwnClusterStartDuring(a); start != nil && !a.Returned && !cluster.NeverJoined(a) {
 					add(a.Member, start)
 				}
 			}
@@ -50,8 +50,8 @@ func serversWithLostData(an *analysis.Cluster) []analysis.Casualty {
 // returns nil if the split has any other reason.
 func restoredApart(split analysis.Split) (all []analysis.Casualty) {
 	missing := split[0].MissingMembers()
-	for _, an := range split[1:] {
-		for _, stray := range analysis.Filter(an.Members, func(m *analysis.Member) bool { return m.HasLog }) {
+	for _, cluster := range split[1:] {
+		for _, stray := range analysis.Filter(cluster.Members, func(m *analysis.Member) bool { return m.HasLog }) {
 			start := slices.IndexFunc(stray.Facts, (*fact.Fact).IsRestoredStart)
 			i := slices.IndexFunc(missing, func(m *analysis.Member) bool {
 				return m.OwnName == stray.OwnName && m.OwnName != "" || m.ID == stray.ID && !m.HasLog
@@ -69,7 +69,7 @@ func restoredApart(split analysis.Split) (all []analysis.Casualty) {
 func hasDamagedData(c analysis.Casualty) bool {
 	switch c.Line.Cause().MayNeed {
 	case cause.ReplaceData, cause.ReplaceLog:
-		return !needsPatch(c.Line, c.Settings.Release)
+		return !isFixedByPatchRelease(c.Line, c.Settings.Release)
 	case cause.ReplaceIfAgain:
 		return c.Repeats
 	case cause.ReplaceIfKnown:
@@ -78,9 +78,9 @@ func hasDamagedData(c analysis.Casualty) bool {
 	return false
 }
 
-// needsPatch reports whether a later patch release repairs the damage that a line shows. That is so for a torn record from 3.5.0 to
+// isFixedByPatchRelease reports whether a later patch release repairs the damage that a line shows. That is so for a torn record from 3.5.0 to
 // 3.5.6. Later ones say "unexpected EOF" first, and only 3.5.5 and later give the record's size.
-func needsPatch(line *fact.Fact, release fact.Release) bool {
+func isFixedByPatchRelease(line *fact.Fact, release fact.Release) bool {
 	if !strings.Contains(line.Quote, cause.TornRecord) || strings.Contains(line.Quote, "unexpected EOF") {
 		return false
 	}
@@ -95,6 +95,6 @@ func isLost(m *analysis.Member, lost []analysis.Casualty) bool {
 }
 
 // membersBesides returns the cluster's members without the lost servers.
-func membersBesides(an *analysis.Cluster, lost []analysis.Casualty) []*analysis.Member {
-	return slices.DeleteFunc(slices.Clone(an.Members), func(m *analysis.Member) bool { return an.WasRemoved(m) || isLost(m, lost) })
+func membersBesides(cluster *analysis.Cluster, lost []analysis.Casualty) []*analysis.Member {
+	return slices.DeleteFunc(slices.Clone(cluster.Members), func(m *analysis.Member) bool { return cluster.WasRemoved(m) || isLost(m, lost) })
 }

@@ -11,8 +11,8 @@ import (
 	"glassraft/core/say"
 )
 
-// findSender returns the advice to trace a stop signal, with the given first sentence.
-func findSender(instruction string) Step {
+// findSignalSender returns the advice to trace a stop signal, with the given first sentence.
+func findSignalSender(instruction string) Step {
 	return Step{Text: instruction + " Under Kubernetes, `kubectl describe pod` shows whether a liveness probe failed. Under systemd, `journalctl -u etcd` shows a timeout or a stop request.", general: instruction}
 }
 
@@ -34,7 +34,7 @@ func (w *adviser) stopAdvice() []Step {
 		if len(w.Cluster.Shutdown) > 0 {
 			instruction = "If the stop was not planned, find out who sent the signal."
 		}
-		all = append(all, findSender(instruction))
+		all = append(all, findSignalSender(instruction))
 	}
 	if len(stopped) == 0 {
 		return all
@@ -62,13 +62,13 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 		return nil
 	}
 	var missing []*analysis.Member
-	isTold := w.Cluster.Has(func(f *analysis.Finding) bool { return f.Main && f.IsCampaign() })
+	hasCampaignAdvice := w.Cluster.Has(func(f *analysis.Finding) bool { return f.Main && f.IsCampaign() })
 	for _, a := range w.Cluster.LastAbsences() {
-		isNews := !isTold || a.Last != nil && !a.TimedOut()
+		needsOwnStep := !hasCampaignAdvice || a.Last != nil && !a.TimedOut()
 		canStart := !w.Cluster.CannotRun(a.Member) && !isLost(a.Member, w.plan.lost)
 		if w.Cluster.NeverJoined(a) && !w.mayLackRestore([]*analysis.Member{a.Member}) {
 			all = append(all, w.startAdded(a.Member))
-		} else if isNews && canStart && slices.Contains(w.Cluster.MissingMembers(), a.Member) {
+		} else if needsOwnStep && canStart && slices.Contains(w.Cluster.MissingMembers(), a.Member) {
 			missing = append(missing, a.Member)
 		}
 	}
@@ -82,7 +82,7 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	voters, spare := len(w.Cluster.MembershipAt(w.Cluster.End).Voters), w.Cluster.SpareVotersAt(w.Cluster.End)
 	text := fmt.Sprintf("Bring back %s.", wording.NamesOf(missing))
-	caution := " But first find out whether another member has come back without its data or with older data. If so, " + w.holdStill() + cause.Caution
+	caution := " But first find out whether another member has come back without its data or with older data. If so, " + w.startNothingClause() + cause.Caution
 	switch {
 	case w.mayLackRestore(missing):
 		return w.checkRestore(missing)

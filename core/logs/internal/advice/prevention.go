@@ -13,8 +13,8 @@ import (
 var usePreVote = Step{Text: "Enable `--pre-vote`. With pre-vote, a member checks whether it could win an election before it increases its term, which prevents this problem. It has been the default since etcd 3.5.", Lesson: "lesson.prevote"}
 
 var (
-	findCut      = Step{Text: "Find out what cut the member off. The `etcd_network_peer_sent_failures_total` metric shows failing connections.", Link: etcdDocs + "metrics/", Lesson: "lesson.prevote", general: "Find out what cut the member off."}
-	checkNetwork = Step{Text: "Check the network between the members. Look at the metrics `etcd_network_peer_round_trip_time_seconds` and `etcd_network_peer_sent_failures_total`.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash", general: "Check the network between the members."}
+	findPartition = Step{Text: "Find out what cut the member off. The `etcd_network_peer_sent_failures_total` metric shows failing connections.", Link: etcdDocs + "metrics/", Lesson: "lesson.prevote", general: "Find out what cut the member off."}
+	checkNetwork  = Step{Text: "Check the network between the members. Look at the metrics `etcd_network_peer_round_trip_time_seconds` and `etcd_network_peer_sent_failures_total`.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash", general: "Check the network between the members."}
 )
 
 // preventionAdvice returns advice on how to find the cause of a gap, and to avoid another.
@@ -36,9 +36,9 @@ func (w *adviser) preventionAdvice(g *analysis.LeaderGap) []Step {
 		return []Step{{Text: "Set an alert that fires when any member is down. The `etcd_server_has_leader` metric is not enough: it is 0 on a member that doesn't know of a leader, but stays 1 on the other members as long as they have a quorum.", Lesson: "lesson.checkquorum", general: "Set an alert that fires when any member is down."}}
 	case analysis.CauseHigherTerm:
 		if w.Cluster.PreVote {
-			return []Step{findCut}
+			return []Step{findPartition}
 		}
-		return []Step{usePreVote, findCut}
+		return []Step{usePreVote, findPartition}
 	case analysis.CauseDisk:
 		return []Step{{Text: fmt.Sprintf("Check the disk on %s. The 99th percentile of `etcd_disk_wal_fsync_duration_seconds` should be below 10 ms. If it is not, give etcd a dedicated SSD. A longer `--election-timeout` only hides the problem.", leader), Link: etcdDocs + "op-guide/hardware/#disks", Lesson: "lesson.the-leader-that-slept", general: fmt.Sprintf("Check the disk on %s. `iostat -x` shows how long writes take.", leader)}}
 	case analysis.CausePause:
@@ -61,10 +61,10 @@ var addLearner = Step{
 
 // heartbeatAdvice returns the advice for a heartbeat interval far below the default, if heartbeats were late or a leader was lost.
 func (w *adviser) heartbeatAdvice() []Step {
-	mayFollow := func(id string) bool {
+	mayResult := func(id string) bool {
 		return id == cause.LateHeartbeat || id == analysis.IDLeaderFrozen || id == analysis.IDLeaderLost
 	}
-	if w.Cluster.ShortHeartbeat() == 0 || !slices.ContainsFunc(w.Cluster.Causes, mayFollow) {
+	if w.Cluster.ShortHeartbeat() == 0 || !slices.ContainsFunc(w.Cluster.Causes, mayResult) {
 		return nil
 	}
 	return []Step{{
@@ -74,8 +74,8 @@ func (w *adviser) heartbeatAdvice() []Step {
 	}}
 }
 
-// sideAdvice returns the steps that matter least: for clients, for the next time, and for those who read the logs.
-func (w *adviser) sideAdvice() (all []Step) {
+// minorAdvice returns the steps that matter least: for clients, for the next time, and for those who read the logs.
+func (w *adviser) minorAdvice() (all []Step) {
 	if slices.Contains(w.Cluster.Causes, analysis.IDAddedMember) {
 		all = append(all, addLearner)
 	}

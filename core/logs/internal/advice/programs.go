@@ -25,8 +25,8 @@ func (w *adviser) fitToProgram(a Step) (_ Step, fits bool) {
 	return Step{Text: text, Lesson: a.Lesson}, text != ""
 }
 
-// generalAdvice returns what another program gets in place of the steps that only fit etcd.
-func (w *adviser) generalAdvice() (all []Step) {
+// otherProgramAdvice returns what another program gets in place of the steps that only fit etcd.
+func (w *adviser) otherProgramAdvice() (all []Step) {
 	if w.IsEtcd() {
 		return nil
 	}

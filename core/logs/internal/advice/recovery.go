@@ -12,17 +12,17 @@ import (
 
 const recoveryLink = etcdDocs + "op-guide/recovery/"
 
-const manual = "\"Recovering a cluster\" in Glassraft's manual (`docs/recovery.md`)"
+const recoveryManual = "\"Recovering a cluster\" in Glassraft's manual (`docs/recovery.md`)"
 
-// recovery names the procedure for a cluster that no safe repair can help.
-func (w *adviser) recovery() string {
+// recoveryProcedure names the procedure for a cluster that no safe repair can help.
+func (w *adviser) recoveryProcedure() string {
 	if !w.IsEtcd() {
 		return "the program's own recovery procedure"
 	}
 	if d, is := distributions[w.Cluster.Distribution()]; is {
-		return manual + " to choose which data to keep, and then follow " + d.recovery.Text
+		return recoveryManual + " to choose which data to keep, and then follow " + d.recovery.Text
 	}
-	return manual
+	return recoveryManual
 }
 
 // recoverySteps returns the only steps for a cluster in which any data folder may have the only copy of a write. They choose none.
@@ -32,11 +32,11 @@ func (w *adviser) recoverySteps() []Step {
 	choice := Step{
 		Text: "Decide which data to keep. Logs cannot show which data is the newest, and it may not be the data with the highest revision. " +
 			"The newest data may be in any copy of a data directory, or in a backup. Within a copy, it may be only in the database file (`snap/db`) or only in the WAL. " +
-			"Follow " + w.recovery() + "." + w.distributionNote(),
+			"Follow " + w.recoveryProcedure() + "." + w.distributionNote(),
 		Link: recoveryLink,
 	}
 	if d, is := distributions[w.Cluster.Distribution()]; is {
-		copying.Text, choice.Link = copying.Text+" "+d.copying, d.recovery.Link
+		copying.Text, choice.Link = copying.Text+" "+d.copyData, d.recovery.Link
 	} else {
 		for _, s := range servers {
 			copying.Text += fmt.Sprintf(" On %s, run `%s`.", s.label, w.copyData(s))
@@ -62,18 +62,18 @@ func (w *adviser) surveyData() (servers []server, text string) {
 		}
 	}
 	for i, s := range w.lostServers() {
-		add(s, stateAfter(w.plan.lost[i].Line))
+		add(s, lostDataState(w.plan.lost[i].Line))
 	}
-	clusters := slices.DeleteFunc(slices.Clone(w.Cluster.Neighbours), func(an *analysis.Cluster) bool {
-		isRelated := an.Successor == w.Cluster || slices.Contains(splitOf(w.Cluster), an)
-		return an != w.Cluster && (!isRelated || w.Anonymous) // Each cluster numbers its members by itself.
+	clusters := slices.DeleteFunc(slices.Clone(w.Cluster.Neighbours), func(cluster *analysis.Cluster) bool {
+		isRelated := cluster.Successor == w.Cluster || slices.Contains(splitOf(w.Cluster), cluster)
+		return cluster != w.Cluster && (!isRelated || w.Anonymous) // Each cluster numbers its members by itself.
 	})
-	for _, an := range slices.Backward(clusters) {
-		for _, m := range an.Members {
+	for _, cluster := range slices.Backward(clusters) {
+		for _, m := range cluster.Members {
 			hasLogElsewhere := func(other *analysis.Cluster) bool { return other.ByID[m.ID] != nil && other.ByID[m.ID].HasLog }
-			isUnseen := an == w.Cluster && !an.WasRemoved(m) && !slices.ContainsFunc(clusters, hasLogElsewhere)
+			isUnseen := cluster == w.Cluster && !cluster.WasRemoved(m) && !slices.ContainsFunc(clusters, hasLogElsewhere)
 			if m.HasLog || isUnseen {
-				add(w.memberServer(m), stateOf(an, m))
+				add(w.memberServer(m), usableDataState(cluster, m))
 			}
 		}
 	}
@@ -89,17 +89,17 @@ func (w *adviser) surveyData() (servers []server, text string) {
 
 // What can have happened to a server's data. Each sentence fits one server or several.
 const (
-	stateRolledBack = "The data of %s was emptied or replaced, but the old data may just be somewhere other than where `--data-dir` points."
-	stateRival      = "The data of %s comes from a restore or a new cluster, and may have writes that no other member has."
+	stateRolledBack      = "The data of %s was emptied or replaced, but the old data may just be somewhere other than where `--data-dir` points."
+	stateSeparateCluster = "The data of %s comes from a restore or a new cluster, and may have writes that no other member has."
 )
 
-// stateAfter returns the state of a lost server, from the line that shows its loss.
-func stateAfter(line *fact.Fact) string {
+// lostDataState returns the state of a lost server, from the line that shows its loss.
+func lostDataState(line *fact.Fact) string {
 	switch {
 	case line.Kind == fact.Started && !line.IsRestoredStart():
 		return stateRolledBack
 	case !line.EndsProcess():
-		return stateRival
+		return stateSeparateCluster
 	case line.Cause().ProvesPeer, line.Cause().MayNeed == cause.ReplaceIfKnown:
 		return stateRolledBack
 	case line.Cause().MayNeed == cause.ReplaceLog:
@@ -108,30 +108,30 @@ func stateAfter(line *fact.Fact) string {
 	return "The database file of %s is damaged, missing or outdated, but that file or the WAL may still contain every write."
 }
 
-// stateOf returns the state of a member that can use its data.
-func stateOf(an *analysis.Cluster, m *analysis.Member) string {
-	hasMissedWrites := slices.ContainsFunc(an.LastAbsences(), func(a *analysis.Absence) bool {
-		later := a.From + an.ElectionTimeout
-		return a.Member == m && !a.HasUnknownStart() && later < an.End && an.SpareVotersAt(later) >= 0 && !a.Returned
+// usableDataState returns the state of a member that can use its data.
+func usableDataState(cluster *analysis.Cluster, m *analysis.Member) string {
+	hasMissedWrites := slices.ContainsFunc(cluster.LastAbsences(), func(a *analysis.Absence) bool {
+		later := a.From + cluster.ElectionTimeout
+		return a.Member == m && !a.HasUnknownStart() && later < cluster.End && cluster.SpareVotersAt(later) >= 0 && !a.Returned
 	})
 	isFresh := func(f *fact.Fact) bool {
-		return f.IsRestoredStart() || analysis.IsFirstStart(f) && slices.Contains(an.Causes, analysis.IDNewCluster)
+		return f.IsRestoredStart() || analysis.IsFirstStart(f) && slices.Contains(cluster.Causes, analysis.IDNewCluster)
 	}
 	switch {
 	case !m.HasLog: // The cases below need its own lines.
-	case an.WasRemoved(m):
+	case cluster.WasRemoved(m):
 		return "The cluster has dropped %s, whose data may contain writes that the cluster lacks."
-	case slices.ContainsFunc(m.Facts, isFresh) && !slices.Contains(an.Causes, analysis.IDRestored):
-		return stateRival
-	case hasMissedWrites && !hasForcedOutMajority(an) && !slices.Contains(an.Causes, analysis.IDRolledBack):
+	case slices.ContainsFunc(m.Facts, isFresh) && !slices.Contains(cluster.Causes, analysis.IDRestored):
+		return stateSeparateCluster
+	case hasMissedWrites && !hasForcedOutMajority(cluster) && !slices.Contains(cluster.Causes, analysis.IDRolledBack):
 		return "The other members continued without %s, so the most recent writes may exist only on those other members."
 	}
 	return "These logs cannot show whether the data of %s is intact."
 }
 
 // splitOf returns the clusters that should be one with a cluster, or nil.
-func splitOf(an *analysis.Cluster) analysis.Split {
-	for _, f := range an.Findings {
+func splitOf(cluster *analysis.Cluster) analysis.Split {
+	for _, f := range cluster.Findings {
 		if split, is := f.Details.(analysis.Split); is {
 			return split
 		}
@@ -144,24 +144,24 @@ func splitOf(an *analysis.Cluster) analysis.Split {
 func (w *adviser) leaderSteps() []Step {
 	intact := membersBesides(w.Cluster, w.plan.lost)
 	text := "Make sure that the other members are running."
-	if down := analysis.Filter(w.intact(), w.isDown); len(down) > 0 && !isLost(nil, w.plan.lost) { // A server without an id may be one of them.
+	if down := analysis.Filter(w.intactMembers(), w.isDown); len(down) > 0 && !isLost(nil, w.plan.lost) { // A server without an id may be one of them.
 		text = fmt.Sprintf("Start %s.", wording.NamesOf(down))
 	}
 	return []Step{{
 		Text: fmt.Sprintf("Stop %s, and leave the data untouched. A member that has lost data must not vote, "+
 			"because it could elect a leader that lacks acknowledged writes.", labelsOf(w.lostServers())),
 	}, {
-		Text: text + cause.Caution + " If " + w.statusOf(intact) + " then shows a leader, create a new report from the latest logs of all members. " +
-			"If too few members can run with intact data, copy every data directory, and follow " + w.recovery() + ".",
+		Text: text + cause.Caution + " If " + w.statusCommand(intact) + " then shows a leader, create a new report from the latest logs of all members. " +
+			"If too few members can run with intact data, copy every data directory, and follow " + w.recoveryProcedure() + ".",
 		Link: recoveryLink,
 	}}
 }
 
 // mayLackRestore reports whether the cluster comes from a restore, and one of the given members may have missed it.
 func (w *adviser) mayLackRestore(members []*analysis.Member) bool {
-	isOfSeveral := func(f *fact.Fact) bool { return f.IsRestoredStart() && len(w.Cluster.MembershipAt(f.At).Voters) > 1 }
-	hasNotRun := func(m *analysis.Member) bool { return !m.HasLog }
-	return slices.ContainsFunc(w.Cluster.Facts, isOfSeveral) && slices.ContainsFunc(members, hasNotRun)
+	isMultiVoterRestore := func(f *fact.Fact) bool { return f.IsRestoredStart() && len(w.Cluster.MembershipAt(f.At).Voters) > 1 }
+	hasNoLog := func(m *analysis.Member) bool { return !m.HasLog }
+	return slices.ContainsFunc(w.Cluster.Facts, isMultiVoterRestore) && slices.ContainsFunc(members, hasNoLog)
 }
 
 // checkRestore returns the step for members that a restore may not have reached. The logs don't show whether they still have a leader.
@@ -170,7 +170,7 @@ func (w *adviser) checkRestore(members []*analysis.Member) Step {
 		Text: "Before you continue the restore, look for a leader among " + wording.NamesOf(members) + ". " +
 			"Run `etcdctl endpoint status -w table` on each member. It is read-only, and shows which member is the leader. " +
 			"If a member that you would restore has a leader, stop here: restoring it from a snapshot would lose every write made since that snapshot was taken. " +
-			"Otherwise, don't start any member with its data from before the restore; instead, copy every data directory, and follow " + w.recovery() + ".",
+			"Otherwise, don't start any member with its data from before the restore; instead, copy every data directory, and follow " + w.recoveryProcedure() + ".",
 		Link: recoveryLink,
 	}
 }

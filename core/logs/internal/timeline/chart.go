@@ -51,7 +51,7 @@ func drawChart(v *wording.Voice, origin record.Time) recording.Chart {
 	w.rows = withoutDomain(w.rows)
 	w.addLeaderships()
 	w.addAbsences()
-	w.addLines()
+	w.addSlowWritesAndCauses()
 	w.addFailures()
 	w.addGaps()
 	from, to := w.span()
@@ -117,8 +117,8 @@ func (w *chartWriter) addAbsences() {
 	}
 }
 
-// addLines adds the slow writes and the lines that show a known cause. A writer whose id is unknown gets a row, too.
-func (w *chartWriter) addLines() {
+// addSlowWritesAndCauses adds the slow writes and the lines that show a known cause. A writer whose id is unknown gets a row, too.
+func (w *chartWriter) addSlowWritesAndCauses() {
 	rowOfStream := map[int]int{}
 	add := func(f *fact.Fact, item chartItem) {
 		if w.Cluster.ByID[f.Member] != nil {
@@ -137,10 +137,10 @@ func (w *chartWriter) addLines() {
 			add(f, chartItem{kind: recording.SlowWrite, from: at - f.Took, to: at, name: "slow disk write"})
 		}
 	}
-	isFact := map[*fact.Fact]bool{}
+	isAdded := map[*fact.Fact]bool{}
 	for _, f := range w.Cluster.Facts {
 		if f.Kind == fact.SlowDisk {
-			isFact[f] = true
+			isAdded[f] = true
 			addSlowWrite(f)
 		}
 	}
@@ -148,7 +148,7 @@ func (w *chartWriter) addLines() {
 		switch {
 		case f.Kind != fact.SlowDisk && f.At > 0:
 			add(f, chartItem{kind: recording.Sign, from: w.Cluster.TimeOf(f), name: f.Cause().Label})
-		case f.Kind == fact.SlowDisk && !isFact[f]:
+		case f.Kind == fact.SlowDisk && !isAdded[f]:
 			addSlowWrite(f)
 		}
 	}
@@ -230,7 +230,7 @@ func (w *chartWriter) shapes(from, to record.Time) (all []recording.Shape) {
 // one shape, if they also begin together or lie inside the first.
 func (w *chartWriter) rowShapes(items []chartItem, slot record.Time) (shapes []recording.Shape) {
 	kind := items[0].kind
-	named := map[string]bool{}
+	labelled := map[string]bool{}
 	isCrowded := kind == recording.SlowWrite && len(items) > labelledWritesMax
 	summary := w.shape(items).Labels
 	for len(items) > 0 {
@@ -240,12 +240,12 @@ func (w *chartWriter) rowShapes(items []chartItem, slot record.Time) (shapes []r
 		}
 		s := w.shape(items[:n])
 		switch {
-		case isCrowded, kind == recording.Failure, kind == recording.Sign && named[first.name]:
+		case isCrowded, kind == recording.Failure, kind == recording.Sign && labelled[first.name]:
 			s.Labels = nil
-		case kind == recording.SlowWrite && named[first.name]:
+		case kind == recording.SlowWrite && labelled[first.name]:
 			s.Labels = s.Labels[1:]
 		}
-		named[first.name] = true
+		labelled[first.name] = true
 		shapes, items = append(shapes, s), items[n:]
 	}
 	switch {

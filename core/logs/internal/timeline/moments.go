@@ -64,9 +64,9 @@ func newRecorder(v *wording.Voice) *recorder {
 		r.states = append(r.states, recording.State{Up: true})
 		r.nodeIDs[m.ID] = core.NodeID(len(r.states))
 	}
-	for _, h := range r.timelineEvents() {
-		if n := r.nodeIDs[h.member.ID]; n > 0 {
-			r.add(n, h)
+	for _, event := range r.timelineEvents() {
+		if n := r.nodeIDs[event.member.ID]; n > 0 {
+			r.add(n, event)
 		}
 	}
 	for i := range r.out.Requests {
@@ -127,27 +127,27 @@ func isStartupFollowerLine(m *analysis.Member, f *fact.Fact) bool {
 }
 
 // add appends the moment for a timeline event, unless there is nothing to show.
-func (r *recorder) add(n core.NodeID, h timelineEvent) {
+func (r *recorder) add(n core.NodeID, event timelineEvent) {
 	before := r.states[n-1]
 	now := before
-	sentence := r.apply(&now, n, h)
+	sentence := r.apply(&now, n, event)
 	r.states[n-1] = now
 	if sentence == "" {
 		return
 	}
 	if len(r.out.Moments) == 0 {
-		r.first = h.at
+		r.first = event.at
 	}
-	f := cmp.Or(h.fact, h.stallStart, h.peerReport)
-	m := recording.Moment{At: core.Time(h.at - r.first), Clock: r.FormatTimeAmong(r.Cluster.Neighbours, h.at, f != nil && f.Coarse), Sentence: sentence, Mark: r.mark(n, before, now), State: now}
-	if h.absenceStart != nil {
-		f = h.absenceStart.Disconnect
+	f := cmp.Or(event.fact, event.stallStart, event.peerReport)
+	m := recording.Moment{At: core.Time(event.at - r.first), Clock: r.FormatTimeAmong(r.Cluster.Neighbours, event.at, f != nil && f.Coarse), Sentence: sentence, Mark: r.mark(n, before, now), State: now}
+	if event.absenceStart != nil {
+		f = event.absenceStart.Disconnect
 	}
 	if f != nil {
 		m.Lines = []recording.Line{r.LineOf(f)}
 	}
-	if h.fact != nil {
-		r.trackVoteRequests(n, h.fact)
+	if event.fact != nil {
+		r.trackVoteRequests(n, event.fact)
 	}
 	r.out.Moments = append(r.out.Moments, m)
 }

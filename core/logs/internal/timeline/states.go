@@ -14,30 +14,30 @@ import (
 
 // apply updates a node's state, and returns the sentence about the change. It returns "" if there is
 // nothing to show.
-func (r *recorder) apply(s *recording.State, n core.NodeID, h timelineEvent) string {
-	name := h.member.Name
+func (r *recorder) apply(s *recording.State, n core.NodeID, event timelineEvent) string {
+	name := event.member.Name
 	switch {
-	case h.peerReport != nil:
-		return r.applyPeerReport(s, n, name, h.peerReport)
-	case h.absenceStart != nil && h.absenceStart.TimedOut():
+	case event.peerReport != nil:
+		return r.applyPeerReport(s, n, name, event.peerReport)
+	case event.absenceStart != nil && event.absenceStart.TimedOut():
 		return fmt.Sprintf("%s can no longer be reached.", name)
-	case h.absenceStart != nil:
-		r.applyStop(s, h.absenceStart)
+	case event.absenceStart != nil:
+		r.applyStop(s, event.absenceStart)
 		return fmt.Sprintf("%s stops.", name)
-	case h.absenceEnd != nil && h.absenceEnd.TimedOut():
+	case event.absenceEnd != nil && event.absenceEnd.TimedOut():
 		return fmt.Sprintf("%s can be reached again.", name)
-	case h.absenceEnd != nil:
+	case event.absenceEnd != nil:
 		s.Up, s.Why = true, ""
-		r.replaying[h.member] = true
+		r.replaying[event.member] = true
 		return fmt.Sprintf("%s restarts.", name)
-	case h.stallStart != nil && h.stallStart.Kind == fact.SlowDisk:
+	case event.stallStart != nil && event.stallStart.Kind == fact.SlowDisk:
 		s.DiskHangs = true
-		return fmt.Sprintf("%s begins a disk write that will take %s.", name, wording.FormatDuration(h.stallStart.Took))
-	case h.stallStart != nil:
+		return fmt.Sprintf("%s begins a disk write that will take %s.", name, wording.FormatDuration(event.stallStart.Took))
+	case event.stallStart != nil:
 		s.Paused = true
-		return fmt.Sprintf("%s is frozen for %s.", name, wording.FormatDuration(h.stallStart.Took))
+		return fmt.Sprintf("%s is frozen for %s.", name, wording.FormatDuration(event.stallStart.Took))
 	}
-	f := h.fact
+	f := event.fact
 	if text := r.applyRoleFact(s, name, f); text != "" {
 		return text
 	}

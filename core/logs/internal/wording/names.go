@@ -96,15 +96,15 @@ const ListedNamesMax = 5
 
 // Placeholders returns a function that fills in the placeholders of a row's sentence from its lines.
 func (v *Voice) Placeholders(lines []*fact.Fact) func(string) string {
-	about := map[string]bool{}
+	peerNames := map[string]bool{}
 	longest := record.Time(0)
 	for _, f := range lines {
-		about[v.MemberName(f.Peer)] = true
+		peerNames[v.MemberName(f.Peer)] = true
 		longest = max(longest, f.Took)
 	}
-	delete(about, "")
+	delete(peerNames, "")
 	writers, named := v.listWriters(lines)
-	peers := say.List(ShortenList(sortNames(slices.Collect(maps.Keys(about))), "other"))
+	peers := say.List(ShortenList(sortNames(slices.Collect(maps.Keys(peerNames))), "other"))
 	took := "too long"
 	if longest > 0 {
 		took = FormatDuration(longest)

@@ -20,18 +20,18 @@ type Voice struct {
 }
 
 // NewVoice returns the voice for a cluster. An anonymous one renames the members, until done is called.
-func NewVoice(d *analysis.Cluster, anonymous bool) (v *Voice, done func()) {
-	v = &Voice{Cluster: d, Anonymous: anonymous, Program: d.Group().Program, Files: FileNames(d.Logs), Cited: map[int]bool{}}
+func NewVoice(cluster *analysis.Cluster, anonymous bool) (v *Voice, done func()) {
+	v = &Voice{Cluster: cluster, Anonymous: anonymous, Program: cluster.Group().Program, Files: FileNames(cluster.Logs), Cited: map[int]bool{}}
 	if !anonymous {
 		return v, func() {}
 	}
 	v.Files = v.anonymousFileNames()
-	names := make([]string, len(d.Members))
-	for i, m := range d.Members {
+	names := make([]string, len(cluster.Members))
+	for i, m := range cluster.Members {
 		names[i], m.Name = m.Name, fmt.Sprintf("S%d", i+1)
 	}
 	return v, func() {
-		for i, m := range d.Members {
+		for i, m := range cluster.Members {
 			m.Name = names[i]
 		}
 	}
