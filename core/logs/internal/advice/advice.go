@@ -12,16 +12,16 @@ import (
 // Step is one thing to do. The first sentence of its text is a short instruction.
 type Step struct {
 	Text   string
-	Link   string // a page of the makers' documentation; may be empty
+	Link   string // the URL of related documentation, usually etcd's; may be empty
 	Lesson string // the URL fragment of a related lesson; may be empty
 
 	Destroys Repair    // the repair of which this step is a destructive part; 0 for a harmless step
-	Only     Condition // what its text tells the reader to make sure of, because the logs don't show it
+	Only     Condition // what the reader must verify before this step, because the logs don't show it
 
 	general string // the text for programs other than etcd, as in cause.Step
 }
 
-// withClause returns the step with a clause at the end of its instruction.
+// withClause returns the step with clause appended to its first sentence.
 func (s Step) withClause(clause string) Step {
 	s.Text = strings.Replace(s.Text, ". ", ", "+clause+". ", 1)
 	return s
@@ -37,12 +37,12 @@ type adviser struct {
 	steps []Step
 }
 
-// For returns what to do about a cluster, the most urgent first: a read-only check, the harmless remedies for what keeps it from
-// working, a repair, the ways to find and prevent the causes, and the lines to collect.
+// For returns the advice for a cluster, the most urgent step first. The usual order is: a read-only check, the remedies
+// for urgent problems, a repair, ways to find and prevent the causes, and further logs to collect.
 func For(v *wording.Voice) []Step {
 	split := splitOf(v.Cluster)
 	if v.Cluster.Successor != nil || split != nil && split[0] != v.Cluster {
-		return nil // Its data folders now belong to another cluster, or the first report says what to do.
+		return nil // Another cluster has replaced this one, or the report on the split's first cluster has the advice.
 	}
 	w := &adviser{Voice: v, plan: decide(v.Cluster)}
 	if w.Cluster.IsMixed() {
@@ -81,7 +81,7 @@ func isUrgent(f *analysis.Finding) bool {
 	return !f.Over && f.Rank <= cause.NoMajority && (f.ID != analysis.IDNoMajority || len(f.Members) > 0)
 }
 
-// addRemedies offers the harmless steps for the main findings that fit.
+// addRemedies adds the remedy for each main finding that fits accepts, as long as there is room.
 func (w *adviser) addRemedies(fits func(*analysis.Finding) bool) {
 	for _, f := range w.Cluster.Findings {
 		if f.Main && fits(f) {
@@ -90,17 +90,19 @@ func (w *adviser) addRemedies(fits func(*analysis.Finding) bool) {
 	}
 }
 
-// stepsMax is the number of steps after which the advice begins no further remedy. It never cuts one short.
+// stepsMax is the number of steps at which addIfRoom stops adding remedies. A remedy is never cut short, so the advice
+// can be longer.
 const stepsMax = 4
 
-// addIfRoom adds the steps of a remedy, unless the advice is long already.
+// addIfRoom adds all steps of a remedy, unless the advice already has stepsMax steps.
 func (w *adviser) addIfRoom(remedy ...Step) {
 	if len(w.steps) < stepsMax {
 		w.add(remedy...)
 	}
 }
 
-// add adds the steps that fit the program and are new. Only the first that starts a member has the caution.
+// add appends steps, but skips duplicates and steps that don't apply to the program. It keeps cause.Caution only in the
+// first step that contains it.
 func (w *adviser) add(steps ...Step) {
 	for _, s := range steps {
 		s, fits := w.fitToProgram(s)

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/logs/internal/cause"
 )
 
-// causeRemedy returns the harmless steps for a row of the table of causes.
+// causeRemedy returns the harmless steps for a finding that comes from a row in the table of causes.
 func (w *adviser) causeRemedy(f *analysis.Finding, known *analysis.KnownCause) (all []Step) {
 	remedy := f.Row.Remedy
 	isAboutPeer := f.Row.Peers != 0 || f.ID == cause.RemovedPeerCalls
@@ -50,7 +50,7 @@ func fromTable(s cause.Step, fill func(string) string) Step {
 	return step
 }
 
-// insteadOfRepair returns what to do about a finding that may need a repair, if the gate does not allow that.
+// insteadOfRepair returns harmless steps for a finding that may need a repair, if the plan doesn't include that repair.
 func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 	isAboutLost := slices.ContainsFunc(w.plan.lost, func(c analysis.Casualty) bool {
 		return slices.Contains(f.Lines, c.Line) || slices.Contains(f.Members, c.Member)
@@ -96,7 +96,7 @@ func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 
 const followAlarmProcedure = "Follow the program's own procedure for this alarm, and back up its data first. Writes fail until the alarm is cleared."
 
-// compareHashes returns the step for an alarm CORRUPT about which the gate allows no repair.
+// compareHashes returns the step for a CORRUPT alarm when the plan allows no repair for it.
 func (w *adviser) compareHashes() Step {
 	return Step{
 		Text: "Compare the members' data before you clear the alarm. `etcdctl alarm list` shows whether the alarm is still active." + compareMembers +

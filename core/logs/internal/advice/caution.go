@@ -10,13 +10,16 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// compareMembers says how to check that the members agree. Hashes at the lowest revision would miss a member that has stopped short.
+// compareMembers says how to check that the members have the same data. It compares their latest revisions, because
+// comparing hashes at the lowest revision would miss a member that has stopped applying writes.
 const compareMembers = " Once writes pause, `etcdctl endpoint hashkv -w json --cluster` must show the same revision and hash for every member. " +
 	"Equal hashes don't prove that no write was lost."
 
-// addCaution adds cause.Caution if a member is down or has started empty, unless a step has it already. The question about an empty
-// start comes before any step that starts a member, because that start can overwrite the writes that the empty member has lost.
-// In a cluster of one member, no other copy can be overwritten, so the remedy stays first.
+// addCaution makes sure that the advice contains cause.Caution if a member is down or has started without data.
+//
+// If a member started without data, addCaution also adds a step that asks whether this was intended. That step goes
+// before any step that starts a member, because the member being started may hold the only copy of the lost writes, and
+// the leader could overwrite it. A one-member cluster has no such copy, so there the remedy stays first.
 func (w *adviser) addCaution() {
 	kept := analysis.Filter(w.members(), func(m *analysis.Member) bool { return !isLost(m, w.plan.lost) })
 	empty := analysis.Filter(kept, w.hasStartedEmpty)
@@ -41,7 +44,8 @@ func (w *adviser) addCaution() {
 	}
 }
 
-// hasStartedEmpty reports whether a member started empty at its last start, or after the last line of a member that is still down.
+// hasStartedEmpty reports whether m had no data at its most recent start. An earlier start without data also counts, if
+// a member that is still down has logged nothing since then.
 func (w *adviser) hasStartedEmpty(m *analysis.Member) bool {
 	return slices.ContainsFunc(m.Facts, func(f *fact.Fact) bool {
 		isDownSince := func(other *analysis.Member) bool {
@@ -55,17 +59,19 @@ func (w *adviser) isDown(m *analysis.Member) bool {
 	return m.HasLog && !w.Cluster.IsRunning(m) || slices.Contains(w.Cluster.MissingMembers(), m)
 }
 
-// startNothingClause returns the end of a sentence that says what to do if a member has lost its data while another is down.
+// startNothingClause returns the end of a sentence that says what to do if a member has lost its data while another is
+// down.
 func (w *adviser) startNothingClause() string {
 	return "don't start any member; instead, copy every data directory and follow " + w.recoveryProcedure() + "."
 }
 
-// addLastResort points to the manual if the cluster has no majority. Logs cannot show whether the missing members can return.
+// addLastResort recommends recovery as a fallback if the cluster has no quorum or no leader, because logs cannot show
+// whether the missing members can return.
 func (w *adviser) addLastResort() {
 	isPlanned := len(w.Cluster.Shutdown) > 0 && len(w.Cluster.Findings) == 0
 	lacksFollowers := len(w.Cluster.Leaderships) > 0 && w.Cluster.HasTooFewFollowers()
 	isStuck := w.Cluster.LacksMajority() || w.Cluster.EndsLeaderless() || lacksFollowers
-	isSaid := w.hasText(recoveryManual) && !w.hasText(w.startNothingClause()) // That sentence is about another case.
+	isSaid := w.hasText(recoveryManual) && !w.hasText(w.startNothingClause()) // That clause also cites the manual, but only for lost data.
 	if isStuck && !isPlanned && !isSaid {
 		text := "If you cannot get a quorum of members running with their data, copy every data directory. Then follow " + w.recoveryProcedure() + "."
 		w.add(Step{Text: text, Link: recoveryLink})

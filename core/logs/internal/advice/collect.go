@@ -11,10 +11,11 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// excerptMax is the longest time that logs without a start of etcd may cover and still count as an excerpt.
+// excerptMax is the longest period that logs can cover and still count as a short excerpt, if they show no etcd
+// startup.
 const excerptMax = 10 * record.Minute
 
-// collectAdvice asks for the lines that are missing, if they could change the verdict.
+// collectAdvice asks for more logs, if they could change the verdict.
 func (w *adviser) collectAdvice() []Step {
 	switch text := w.missingLines(); {
 	case w.Cluster.IsMixed():
@@ -26,7 +27,7 @@ func (w *adviser) collectAdvice() []Step {
 	return nil
 }
 
-// examineAdvice names the tools that can decide, if the logs show a trouble but not its reason.
+// examineAdvice recommends a diagnostic tool, if the logs show a problem but not its cause.
 func (w *adviser) examineAdvice() []Step {
 	if len(w.Cluster.Findings) == 0 || !w.Cluster.Findings[0].Vague && w.Cluster.Findings[0].Rank != cause.Symptom {
 		return nil
@@ -37,7 +38,7 @@ func (w *adviser) examineAdvice() []Step {
 	}}
 }
 
-// missingLines returns an instruction to add lines, or "".
+// missingLines returns an instruction that says which further logs to collect, or "" if none are needed.
 func (w *adviser) missingLines() string {
 	others := w.Cluster.MembersWithoutLog()
 	logsOf := fmt.Sprintf("the %s of %s", english.Choose(len(others), "log", "logs"), wording.NamesOf(others))

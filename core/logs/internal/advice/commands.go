@@ -12,15 +12,15 @@ import (
 	"glassraft/core/say"
 )
 
-// server has the words for one server in sentences and commands. A value that the logs lack, or that the report may not show, is a
-// word in capitals.
+// server holds the strings that refer to one server in sentences and commands. If the logs lack a value, or the report
+// is anonymous, the field holds a placeholder in capitals.
 type server struct {
 	label    string // its name in sentences
 	name     string
 	id       string
 	peerURLs string
 	dataDir  string
-	walDir   string // empty unless it has a folder of its own for the write-ahead log
+	walDir   string // empty unless the server has a separate WAL directory
 
 	isLearner bool
 }
@@ -30,7 +30,8 @@ const (
 	unknownName = "NAME"
 )
 
-// shellWord returns a value from the logs for a command, or a placeholder. All such values pass through it.
+// shellWord quotes a value from the logs for use in a command. It returns placeholder if the value is missing or
+// unsafe, or the report is anonymous. All such values must pass through it.
 func (w *adviser) shellWord(value, placeholder string) string {
 	if word, ok := quote.Shell(value); ok && !w.Anonymous {
 		return word
@@ -55,7 +56,7 @@ func (w *adviser) memberServer(m *analysis.Member) server {
 	return w.newServer(m.Name, m.OwnName, m, m.Settings)
 }
 
-// lostServers returns the servers whose data the plan gives up.
+// lostServers returns a server for each element of w.plan.lost, in the same order.
 func (w *adviser) lostServers() (all []server) {
 	for _, c := range w.plan.lost {
 		if c.Member != nil {
@@ -71,7 +72,8 @@ func labelsOf(servers []server) string {
 	return say.List(analysis.Map(servers, func(s server) string { return s.label }))
 }
 
-// etcdctl returns a command that talks to those of some members whose client URLs are known, and whether that is all of them.
+// etcdctl returns "etcdctl", with an --endpoints flag for those members whose client URLs are known. reachesAll reports
+// whether the flag covers all the given members.
 func (w *adviser) etcdctl(members ...*analysis.Member) (command string, reachesAll bool) {
 	var urls []string
 	for _, m := range members {
@@ -85,7 +87,8 @@ func (w *adviser) etcdctl(members ...*analysis.Member) (command string, reachesA
 	return "etcdctl", false
 }
 
-// etcdctlForAll returns a command for all of some members. Where their URLs are unknown, it asks the cluster for them.
+// etcdctlForAll returns an etcdctl command that addresses all the given members. If any of their URLs is unknown, it
+// uses --cluster instead.
 func (w *adviser) etcdctlForAll(members []*analysis.Member, arguments string) string {
 	if command, reachesAll := w.etcdctl(members...); reachesAll {
 		return command + " " + arguments
@@ -93,7 +96,7 @@ func (w *adviser) etcdctlForAll(members []*analysis.Member, arguments string) st
 	return w.sourceEtcdctl() + " " + arguments + " --cluster"
 }
 
-// etcdctlNotes says what else the commands of etcdctl need.
+// etcdctlNotes returns sentences about where to run etcdctl and which environment variables it needs.
 func (w *adviser) etcdctlNotes() (text string) {
 	if !w.knowsSourceURL() {
 		text += " Run the `etcdctl` commands in the following steps on a member that responds."
@@ -108,7 +111,8 @@ func (w *adviser) etcdctlNotes() (text string) {
 	return text
 }
 
-// fileSuffix returns a suffix that keeps the files of this repair apart from those of an earlier one: the time at which the logs end.
+// fileSuffix returns the time at which the logs end, as a suffix that distinguishes this repair's files from those of
+// an earlier repair.
 func (w *adviser) fileSuffix() string {
 	if w.Cluster.End == 0 {
 		return "before-repair"
@@ -117,8 +121,9 @@ func (w *adviser) fileSuffix() string {
 	return fmt.Sprintf("%02d%02d-%02d%02d%02d", month, day, clock/record.Hour, clock/record.Minute%60, clock/record.Second%60)
 }
 
-// dataCommand returns a command that passes a server's data to cp or mv, with a suffix for the new name. That is inside the data folder,
-// where etcd ignores it: the folder may be a mount point, and in a container nothing outside it lasts.
+// dataCommand returns a command that copies or moves a server's data with program (cp or mv). The new name of the
+// "member" directory contains suffix, and stays inside the data directory, where etcd ignores it. That is because the
+// data directory may be a mount point, and in a container nothing outside it is persistent.
 func (w *adviser) dataCommand(program string, s server, suffix string) string {
 	command := fmt.Sprintf("%s %s/member %[2]s/member.%s-%s", program, s.dataDir, suffix, w.fileSuffix())
 	if s.walDir != "" {
@@ -129,10 +134,11 @@ func (w *adviser) dataCommand(program string, s server, suffix string) string {
 
 func (w *adviser) copyData(s server) string { return w.dataCommand("cp -a", s, "copy") }
 
-// setAside returns a command that takes a server's data out of etcd's way, and deletes nothing.
+// setAside returns a command that renames a server's data so that etcd no longer finds it. It deletes nothing.
 func (w *adviser) setAside(s server) string { return w.dataCommand("mv", s, "old") }
 
-// statusCommand returns a phrase with the command that shows the status of some members. Only a cluster with a leader can list its members.
+// statusCommand returns a phrase with the command that shows the members' status. The --cluster flag only works with a
+// leader, so if there is none and a URL is unknown, the phrase says to run the command on each member.
 func (w *adviser) statusCommand(members []*analysis.Member) string {
 	const arguments = "endpoint status -w table"
 	if _, reachesAll := w.etcdctl(members...); !reachesAll && w.Cluster.WorkingLeadership() == nil {

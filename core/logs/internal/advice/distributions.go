@@ -7,16 +7,18 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// distribution is the procedure of a product that manages etcd. It changes members and flags by itself, so etcd's own tools would
-// work against it. In its texts, {lost} stands for the servers whose data is of no use.
+// distribution holds the procedures of a product that manages etcd. Such a product changes members and flags by itself,
+// so it would conflict with changes made through etcd's own tools. In the texts, {lost} is replaced with the lost
+// servers.
 type distribution struct {
-	status   string // changes nothing, and shows who leads
+	status   string // the text of the read-only check, which shows whether there is a leader
 	backup   Step
-	repairs  map[Repair]Step // Replace, and Compact unless etcdctl can be used for that
-	copyData string          // copies every data folder
-	recovery Step            // its text only names the procedure
+	repairs  map[Repair]Step // always has Replace; has Compact only if etcdctl can't be used
+	copyData string          // the instruction to copy every data directory
+	recovery Step            // Text is not a sentence, only the name of the recovery procedure
 }
 
+// isManaged reports whether a distribution with its own procedures manages the cluster. kubeadm doesn't count.
 func isManaged(cluster *analysis.Cluster) bool {
 	_, found := distributions[cluster.Distribution()]
 	return found

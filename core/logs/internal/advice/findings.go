@@ -114,7 +114,8 @@ func (w *adviser) rollbackRemedy(f *analysis.Finding, r *analysis.Rollback) []St
 	return []Step{{Text: "Find out how the data was lost. Check `--data-dir` and its volume. " + w.statusCommand(w.members()) + " shows whether all members have caught up."}}
 }
 
-// forcedRemedy returns the steps for a forced cluster whose dropped members are not known to have gone on.
+// forcedRemedy returns the steps after --force-new-cluster, if the logs don't show that the dropped members continued
+// on their own.
 func (w *adviser) forcedRemedy(forced *analysis.ForcedCluster) []Step {
 	all := []Step{{
 		Text: "Keep the dropped members stopped, and do not empty their data directories. Check that no recent write is missing on " +
@@ -133,7 +134,8 @@ func (w *adviser) forcedRemedy(forced *analysis.ForcedCluster) []Step {
 	return all
 }
 
-// silenceRemedies say what to do about peers that did not vote. {peer} stands for them, and {member} for the candidate.
+// silenceRemedies say what to do about peers that did not vote for a candidate. {peer} is replaced with those peers,
+// and {member} with the candidate.
 var silenceRemedies = map[analysis.SilenceReason]Step{
 	analysis.SilenceRefused: {
 		Text:    "Start {peer}. Nothing is listening at the peer address that {member} connects to. If etcd is already running there, compare that address with its `--listen-peer-urls`." + cause.Caution,

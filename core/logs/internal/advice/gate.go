@@ -9,16 +9,17 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// Repair is a repair that can destroy data, but is safe whatever else has happened.
+// Repair is a procedure that can destroy data. If its preconditions hold, each repair is safe whatever else has
+// happened to the cluster.
 type Repair uint8
 
 const (
-	Replace Repair = iota + 1 // set a member's data aside, and add it as a new member, while the others have a leader and agree
-	Force                     // drop a second voter that has never run
+	Replace Repair = iota + 1 // move a member's data aside and add it as a new member; the others must have a leader and the same data
+	Force                     // use --force-new-cluster to drop a second voter that has never run
 	Compact                   // drop the old versions of all keys
 )
 
-// Condition is something that a repair depends on, and that only the reader can find out.
+// Condition is a precondition of a repair that the logs can't show, so the reader has to check it.
 type Condition uint8
 
 const (
@@ -29,18 +30,19 @@ const (
 	IfNeverRuns             // no member can run at the address that was added
 )
 
-// plan is what the gate allows. A report has one plan, because each repair changes what the next one needs.
+// plan is the gate's decision. It allows at most one repair, because each repair changes what a further one would have
+// to do.
 type plan struct {
 	repair    Repair // 0 means that no repair is allowed
 	condition Condition
-	lost      []analysis.Casualty // the servers whose data is of no use to the cluster
+	lost      []analysis.Casualty // the servers that can't rejoin with their current data
 
 	needsRecovery bool // logs cannot tell whose data to keep
-	needsLeader   bool // the members with intact data may be a majority, but the logs do not show them with a leader
+	needsLeader   bool // the intact members may be a majority, but the logs don't show that they have a leader
 }
 
-// decide returns the plan for a cluster. A repair needs evidence that no gentler step can work, and that the trouble still exists
-// when the logs end.
+// decide returns the plan for a cluster. A repair needs evidence that no gentler step can work, and that the problem
+// still exists when the logs end.
 func decide(cluster *analysis.Cluster) plan {
 	if cluster.Group().Program != record.Etcd {
 		return plan{} // Other programs have procedures of their own.
@@ -60,8 +62,8 @@ func decide(cluster *analysis.Cluster) plan {
 	return plan{}
 }
 
-// showsDivergedData reports whether a finding shows that the servers may each have writes that the others lack, and that none of them is
-// a working majority of the original cluster.
+// showsDivergedData reports whether a finding shows that each server may have writes that the others lack, and that no
+// working majority of the original cluster remains.
 func showsDivergedData(cluster *analysis.Cluster, f *analysis.Finding) bool {
 	switch details := f.Details.(type) {
 	case analysis.Split:
@@ -73,7 +75,9 @@ func showsDivergedData(cluster *analysis.Cluster, f *analysis.Finding) bool {
 	return f.ID == analysis.IDPartlyRestored || f.ID == analysis.IDNewCluster
 }
 
-// hasForcedOutMajority reports whether a forced cluster has dropped a majority that went on without it, and has not been rebuilt.
+// hasForcedOutMajority reports whether --force-new-cluster has dropped a majority that may have newer writes. Either
+// that majority is still running, or it continued without the forced member, and the membership hasn't changed since
+// the forced start.
 func hasForcedOutMajority(cluster *analysis.Cluster) bool {
 	return slices.ContainsFunc(cluster.Findings, func(f *analysis.Finding) bool {
 		forced, is := f.Details.(*analysis.ForcedCluster)
@@ -81,6 +85,7 @@ func hasForcedOutMajority(cluster *analysis.Cluster) bool {
 	})
 }
 
+// planFor returns the plan that a single finding calls for. The empty cases allow no repair.
 func planFor(cluster *analysis.Cluster, f *analysis.Finding) plan {
 	known, _ := f.Details.(*analysis.KnownCause)
 	switch {
@@ -93,16 +98,17 @@ func planFor(cluster *analysis.Cluster, f *analysis.Finding) plan {
 	case known == nil:
 	case f.Row.MayNeed == cause.AddAgain:
 		return planAddAgain(cluster)
-	case f.Row.MayNeed == cause.ReplaceDiffering && !isManaged(cluster): // No distribution documents a way to find the member.
+	case f.Row.MayNeed == cause.ReplaceDiffering && !isManaged(cluster): // No distribution documents how to find the differing member.
 		return plan{repair: Replace, condition: IfHashDiffers}
 	}
 	return plan{}
 }
 
-// alarmAgeMax is how long before the end of the logs a refused write may be and still show that an alarm is on.
+// alarmAgeMax is how close to the end of the logs a rejected write must be to show that the alarm is still active.
 const alarmAgeMax = 10 * record.Minute
 
-// planCompaction allows making room in a full database, if the lines about it are recent and from this cluster, and that has a majority.
+// planCompaction allows compacting a full database, unless the cluster lacks a majority or none of the finding's lines
+// is both recent and from this cluster.
 func planCompaction(cluster *analysis.Cluster, f *analysis.Finding) plan {
 	isOwn := func(line *fact.Fact) bool {
 		isRecent := line.At == 0 || (cluster.TimeOf(line)-cluster.End).Abs() < alarmAgeMax
@@ -118,11 +124,11 @@ func planCompaction(cluster *analysis.Cluster, f *analysis.Finding) plan {
 // planLostData allows replacing the lost servers if the others can supply their data.
 func planLostData(cluster *analysis.Cluster, lost []analysis.Casualty) plan {
 	p := plan{lost: lost}
-	hasNoFatalError := func(c analysis.Casualty) bool { return !c.Line.EndsProcess() } // Only the others' logs can confirm that.
+	hasNoFatalError := func(c analysis.Casualty) bool { return !c.Line.EndsProcess() } // Such a loss is only inferred, so the other members' logs must confirm it.
 	switch {
 	case othersLead(cluster, lost):
 		p.repair = Replace
-	case leavesNoMajority(cluster, lostBeforeLastElection(cluster, lost)): // An election needs a majority, so some of them are back.
+	case leavesNoMajority(cluster, lostBeforeLastElection(cluster, lost)): // A leader was elected later, so some of the lost servers must be back.
 		return plan{}
 	case leavesNoMajority(cluster, lost):
 		p.needsRecovery = true
@@ -144,7 +150,8 @@ func othersLead(cluster *analysis.Cluster, lost []analysis.Casualty) bool {
 	return !slices.ContainsFunc(lost, mayBeLeader)
 }
 
-// leavesNoMajority reports whether the voters are known, and too many of them are lost.
+// leavesNoMajority reports whether too few voters remain for a majority without the lost servers. It returns false if
+// the voters are unknown.
 func leavesNoMajority(cluster *analysis.Cluster, lost []analysis.Casualty) bool {
 	voters := cluster.ProvenVoters()
 	left := slices.DeleteFunc(slices.Clone(voters), func(m *analysis.Member) bool { return isLost(m, lost) })
@@ -161,7 +168,8 @@ func lostBeforeLastElection(cluster *analysis.Cluster, lost []analysis.Casualty)
 	return slices.DeleteFunc(slices.Clone(lost), func(c analysis.Casualty) bool { return c.Line.At == 0 || cluster.TimeOf(c.Line) >= elected })
 }
 
-// planAddAgain allows adding removed members again. After a forced cluster, their data may be the only copy of some writes.
+// planAddAgain allows adding removed members back. It refuses if a cluster was forced, because the dropped members may
+// then have the only copy of some writes.
 func planAddAgain(cluster *analysis.Cluster) plan {
 	isOther := func(c analysis.Casualty) bool { return c.Line.Cause().MayNeed != cause.AddAgain }
 	lost := slices.DeleteFunc(cluster.Casualties(), isOther)
@@ -171,9 +179,12 @@ func planAddAgain(cluster *analysis.Cluster) plan {
 	return plan{repair: Replace, condition: IfWantedBack, lost: lost}
 }
 
-// planForce allows dropping a second voter that has never run, if it cannot simply be started: a host that refuses connections can
-// run it. The first voter must have run ever since: after a crash, forcing drops the entries whose commit it has not saved, and after
-// any start it gives no status and no backup.
+// planForce allows using --force-new-cluster to drop the second of two voters, if that voter was added but has never
+// run. Its address must be unreachable: if the host merely refuses connections, the reader can simply start the member
+// there.
+//
+// The first voter must not have stopped since the addition. After a crash, forcing discards the entries that the voter
+// had not yet saved as committed. And after any restart without a quorum, it can't provide a status or a backup.
 func planForce(cluster *analysis.Cluster, added *analysis.Member) plan {
 	isOutOfReach := slices.ContainsFunc(cluster.Campaigns, func(c *analysis.Campaign) bool {
 		peers, _ := c.PeersBy()

@@ -9,8 +9,8 @@ import (
 	"glassraft/core/logs/internal/fact"
 )
 
-// serversWithLostData returns the servers that no start or setting can bring back into the cluster with the data that they have: it
-// is damaged, rolled back, or that of another cluster.
+// serversWithLostData returns the lost servers: those whose data is damaged, rolled back or from another cluster, so
+// that no restart or setting can bring them back.
 func serversWithLostData(cluster *analysis.Cluster) []analysis.Casualty {
 	lost := slices.DeleteFunc(cluster.Casualties(), func(c analysis.Casualty) bool { return !hasDamagedData(c) })
 	add := func(m *analysis.Member, line *fact.Fact) {
@@ -46,8 +46,8 @@ func serversWithLostData(cluster *analysis.Cluster) []analysis.Casualty {
 	return lost
 }
 
-// restoredApart returns the members that were restored into clusters of their own, and that the first cluster of a split misses. It
-// returns nil if the split has any other reason.
+// restoredApart returns the members that are missing from the split's first cluster because they were restored from a
+// snapshot into separate clusters. It returns nil if the split also has any other cause.
 func restoredApart(split analysis.Split) (all []analysis.Casualty) {
 	missing := split[0].MissingMembers()
 	for _, cluster := range split[1:] {
@@ -78,8 +78,9 @@ func hasDamagedData(c analysis.Casualty) bool {
 	return false
 }
 
-// isFixedByPatchRelease reports whether a later patch release repairs the damage that a line shows. That is so for a torn record from 3.5.0 to
-// 3.5.6. Later ones say "unexpected EOF" first, and only 3.5.5 and later give the record's size.
+// isFixedByPatchRelease reports whether upgrading to a later patch release repairs the damage that a line shows. That
+// is the case for a torn WAL record in etcd 3.5.0 to 3.5.6. If the release is unknown (0), the message decides: only
+// 3.5.5 and later log "recBytes", and 3.5.7 and later also log "unexpected EOF".
 func isFixedByPatchRelease(line *fact.Fact, release fact.Release) bool {
 	if !strings.Contains(line.Quote, cause.TornRecord) || strings.Contains(line.Quote, "unexpected EOF") {
 		return false

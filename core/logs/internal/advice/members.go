@@ -16,7 +16,7 @@ func findSignalSender(instruction string) Step {
 	return Step{Text: instruction + " Under Kubernetes, `kubectl describe pod` shows whether a liveness probe failed. Under systemd, `journalctl -u etcd` shows a timeout or a stop request.", general: instruction}
 }
 
-// stopAdvice says where to look for the reason why processes ended, if the logs lack it.
+// stopAdvice says how to find out why members stopped, if the logs don't show the reason.
 func (w *adviser) stopAdvice() []Step {
 	var stopped []*analysis.Member
 	for _, a := range w.Cluster.Absences {
@@ -78,7 +78,7 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 	return append(all, w.bringBack(missing))
 }
 
-// bringBack returns the step for members that are down. No line shows that their data is lost.
+// bringBack returns the step for members that are down, but whose data is not known to be lost.
 func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	voters, spare := len(w.Cluster.MembershipAt(w.Cluster.End).Voters), w.Cluster.SpareVotersAt(w.Cluster.End)
 	text := fmt.Sprintf("Bring back %s.", wording.NamesOf(missing))

@@ -74,7 +74,7 @@ func (w *adviser) heartbeatAdvice() []Step {
 	}}
 }
 
-// minorAdvice returns the steps that matter least: for clients, for the next time, and for those who read the logs.
+// minorAdvice returns the least important steps, such as tips for clients and precautions for the future.
 func (w *adviser) minorAdvice() (all []Step) {
 	if slices.Contains(w.Cluster.Causes, analysis.IDAddedMember) {
 		all = append(all, addLearner)

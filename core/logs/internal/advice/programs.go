@@ -8,8 +8,8 @@ import (
 	"glassraft/core/logs/internal/cause"
 )
 
-// fitToProgram returns advice in the form for the report's program, and whether it has such a form. Each program has its own tools
-// and procedures, so advice is only for etcd unless it says otherwise.
+// fitToProgram adapts a step to the program that wrote the logs, and reports whether the step applies to it. Each
+// program has its own tools and procedures, so a step applies only to etcd unless its general field is set.
 func (w *adviser) fitToProgram(a Step) (_ Step, fits bool) {
 	if w.IsEtcd() {
 		a.general = ""
@@ -25,7 +25,7 @@ func (w *adviser) fitToProgram(a Step) (_ Step, fits bool) {
 	return Step{Text: text, Lesson: a.Lesson}, text != ""
 }
 
-// otherProgramAdvice returns what another program gets in place of the steps that only fit etcd.
+// otherProgramAdvice returns the steps that other programs get in place of the etcd-specific ones.
 func (w *adviser) otherProgramAdvice() (all []Step) {
 	if w.IsEtcd() {
 		return nil

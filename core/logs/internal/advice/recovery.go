@@ -25,7 +25,8 @@ func (w *adviser) recoveryProcedure() string {
 	return recoveryManual
 }
 
-// recoverySteps returns the only steps for a cluster in which any data folder may have the only copy of a write. They choose none.
+// recoverySteps returns the steps for a cluster in which any data directory may hold the only copy of a write. They
+// leave it to the reader to choose which data to keep.
 func (w *adviser) recoverySteps() []Step {
 	servers, states := w.surveyData()
 	copying := Step{Text: "Copy every data directory. Stop all members first, gracefully rather than with `kill -9`. Check that each volume is mounted."}
@@ -66,7 +67,7 @@ func (w *adviser) surveyData() (servers []server, text string) {
 	}
 	clusters := slices.DeleteFunc(slices.Clone(w.Cluster.Neighbours), func(cluster *analysis.Cluster) bool {
 		isRelated := cluster.Successor == w.Cluster || slices.Contains(splitOf(w.Cluster), cluster)
-		return cluster != w.Cluster && (!isRelated || w.Anonymous) // Each cluster numbers its members by itself.
+		return cluster != w.Cluster && (!isRelated || w.Anonymous) // Anonymous names such as S1 mean different members in each cluster.
 	})
 	for _, cluster := range slices.Backward(clusters) {
 		for _, m := range cluster.Members {
@@ -93,7 +94,8 @@ const (
 	stateSeparateCluster = "The data of %s comes from a restore or a new cluster, and may have writes that no other member has."
 )
 
-// lostDataState returns the state of a lost server, from the line that shows its loss.
+// lostDataState returns a format string that says what happened to a lost server's data, given the line that shows the
+// loss.
 func lostDataState(line *fact.Fact) string {
 	switch {
 	case line.Kind == fact.Started && !line.IsRestoredStart():
@@ -108,7 +110,7 @@ func lostDataState(line *fact.Fact) string {
 	return "The database file of %s is damaged, missing or outdated, but that file or the WAL may still contain every write."
 }
 
-// usableDataState returns the state of a member that can use its data.
+// usableDataState is like lostDataState, for a member that is not lost.
 func usableDataState(cluster *analysis.Cluster, m *analysis.Member) string {
 	hasMissedWrites := slices.ContainsFunc(cluster.LastAbsences(), func(a *analysis.Absence) bool {
 		later := a.From + cluster.ElectionTimeout
@@ -129,7 +131,7 @@ func usableDataState(cluster *analysis.Cluster, m *analysis.Member) string {
 	return "These logs cannot show whether the data of %s is intact."
 }
 
-// splitOf returns the clusters that should be one with a cluster, or nil.
+// splitOf returns the split that the cluster is part of, or nil.
 func splitOf(cluster *analysis.Cluster) analysis.Split {
 	for _, f := range cluster.Findings {
 		if split, is := f.Details.(analysis.Split); is {
@@ -139,12 +141,13 @@ func splitOf(cluster *analysis.Cluster) analysis.Split {
 	return nil
 }
 
-// leaderSteps returns the steps for a cluster whose members with intact data may be a majority, but show no leader. Together
-// they have every committed write, so whoever they elect has it, too.
+// leaderSteps returns the steps for a plan with needsLeader: stop the lost servers, and let the intact members elect a
+// leader. If the intact members are a majority, at least one of them has each committed write, so the leader that they
+// elect has it too.
 func (w *adviser) leaderSteps() []Step {
 	intact := membersBesides(w.Cluster, w.plan.lost)
 	text := "Make sure that the other members are running."
-	if down := analysis.Filter(w.intactMembers(), w.isDown); len(down) > 0 && !isLost(nil, w.plan.lost) { // A server without an id may be one of them.
+	if down := analysis.Filter(w.intactMembers(), w.isDown); len(down) > 0 && !isLost(nil, w.plan.lost) { // A lost server with an unknown ID could be one of the members that are down.
 		text = fmt.Sprintf("Start %s.", wording.NamesOf(down))
 	}
 	return []Step{{
@@ -157,14 +160,16 @@ func (w *adviser) leaderSteps() []Step {
 	}}
 }
 
-// mayLackRestore reports whether the cluster comes from a restore, and one of the given members may have missed it.
+// mayLackRestore reports whether the cluster was restored from a snapshot with several voters, and one of the given
+// members has no log, and so may not have been restored.
 func (w *adviser) mayLackRestore(members []*analysis.Member) bool {
 	isMultiVoterRestore := func(f *fact.Fact) bool { return f.IsRestoredStart() && len(w.Cluster.MembershipAt(f.At).Voters) > 1 }
 	hasNoLog := func(m *analysis.Member) bool { return !m.HasLog }
 	return slices.ContainsFunc(w.Cluster.Facts, isMultiVoterRestore) && slices.ContainsFunc(members, hasNoLog)
 }
 
-// checkRestore returns the step for members that a restore may not have reached. The logs don't show whether they still have a leader.
+// checkRestore returns the step for members that may not have been restored yet. The logs don't show whether these
+// members still have a leader in the old cluster.
 func (w *adviser) checkRestore(members []*analysis.Member) Step {
 	return Step{
 		Text: "Before you continue the restore, look for a leader among " + wording.NamesOf(members) + ". " +

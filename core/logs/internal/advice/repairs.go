@@ -11,8 +11,8 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// repairSteps returns the steps of the plan: a read-only check, and then a backup and the repair itself. No other function marks a
-// step as destructive.
+// repairSteps returns the steps for the plan's repair. check is a read-only check, and repair is a backup followed by
+// the repair itself. No other function marks a step as destructive.
 func (w *adviser) repairSteps() (check, repair []Step) {
 	if w.plan.repair == 0 {
 		return nil, nil
@@ -44,7 +44,7 @@ var conditionTexts = [...]string{
 	IfNeverRuns:   "you cannot run a member at the address that was added",
 }
 
-// procedure returns the steps of the plan's repair, with the tools of the distribution if it has any for that.
+// procedure returns the steps of the plan's repair. It uses the distribution's own procedure if there is one.
 func (w *adviser) procedure() (check, backup Step, repair []Step) {
 	d := distributions[w.Cluster.Distribution()]
 	if own, has := d.repairs[w.plan.repair]; has {
@@ -63,13 +63,14 @@ func (w *adviser) procedure() (check, backup Step, repair []Step) {
 	return w.checkStep(), w.backupStep(), repair
 }
 
-// intactMembers returns the members that the plan keeps, and that can run.
+// intactMembers returns the members that the plan keeps, except those that a finding says cannot run.
 func (w *adviser) intactMembers() []*analysis.Member {
 	isDropped := func(m *analysis.Member) bool { return w.plan.repair == Force && !m.HasLog }
 	return slices.DeleteFunc(membersBesides(w.Cluster, w.plan.lost), func(m *analysis.Member) bool { return isDropped(m) || w.Cluster.CannotRun(m) })
 }
 
-// source returns the intact member with which a repair should talk: the leader, or one that runs, or any. It is nil if none is known.
+// source returns the intact member to which the repair's commands should be sent. It prefers the leader, and then a
+// running member. It returns nil if no intact member is known.
 func (w *adviser) source() *analysis.Member {
 	intact := w.intactMembers()
 	if r := w.Cluster.WorkingLeadership(); r != nil && slices.Contains(intact, r.Leader) {
@@ -81,7 +82,7 @@ func (w *adviser) source() *analysis.Member {
 	return intact[max(slices.IndexFunc(intact, w.Cluster.IsRunning), 0)]
 }
 
-// sourceEtcdctl returns the beginning of a command of etcdctl for the source.
+// sourceEtcdctl returns "etcdctl", with the --endpoints flag for w.source() if its URL is known.
 func (w *adviser) sourceEtcdctl() string {
 	if m := w.source(); m != nil {
 		command, _ := w.etcdctl(m)
@@ -90,7 +91,7 @@ func (w *adviser) sourceEtcdctl() string {
 	return "etcdctl"
 }
 
-// knowsSourceURL reports whether the commands for the source can name its URL.
+// knowsSourceURL reports whether sourceEtcdctl includes the --endpoints flag.
 func (w *adviser) knowsSourceURL() bool {
 	m := w.source()
 	if m == nil {
@@ -122,7 +123,8 @@ func (w *adviser) checkStep() Step {
 	return Step{Text: text, Link: etcdDocs + "tasks/operator/how-to-check-cluster-status/"}
 }
 
-// distributionNote says what the steps depend on, if the logs don't show who manages etcd.
+// distributionNote returns an extra sentence for kubeadm, or a warning if the logs don't show whether a distribution
+// manages etcd. Otherwise it returns "".
 func (w *adviser) distributionNote() string {
 	switch {
 	case w.Cluster.Distribution() == record.Kubeadm:
@@ -147,7 +149,8 @@ func (w *adviser) backupStep() Step {
 	return Step{Text: "Make a backup first. " + text, Link: etcdDocs + "op-guide/maintenance/#snapshot-backup"}
 }
 
-// replaceSteps removes all lost servers before it adds one, because etcd adds no member while another is down.
+// replaceSteps returns the steps of the Replace repair. They remove all lost servers before adding any, because etcd
+// refuses to add a member while another is down.
 func (w *adviser) replaceSteps(condition Condition) (all []Step) {
 	servers, etcdctl := w.lostServers(), w.sourceEtcdctl()
 	if condition == IfHashDiffers {
