@@ -2,19 +2,19 @@ package cause
 
 import "slices"
 
-// peerHandshakes are about connections between members, in either direction.
+// peerHandshakes are messages about failed connections between members, in either direction.
 var peerHandshakes = slices.Concat(peerFailures, []Message{{"3.5-3.7", "rejected connection on peer endpoint"}})
 
-// clientHandshakes are about connections of clients, as the server or the client logs them.
+// clientHandshakes are messages about failed client connections, logged by the server or by the client.
 var clientHandshakes = slices.Concat(clientFailures, []Message{{"3.5-3.7", "rejected connection on client endpoint"}})
 
-// handshakes don't say whether the other end was a member or a client.
+// handshakes are messages about failed connections that don't say whether the other end was a member or a client.
 var handshakes = []Message{
 	{"3.2-3.7", "rejected connection"},
 	{"", "authentication handshake failed"},
 }
 
-// These are Go's words for each trouble, on either side of a connection.
+// These are Go's error messages for each TLS problem, from both sides of a connection.
 var (
 	expired          = []string{"certificate has expired or is not yet valid", "tls: expired certificate"}
 	unknownAuthority = []string{"certificate signed by unknown authority", "tls: unknown certificate authority"}
@@ -36,8 +36,8 @@ var (
 	addSubjectNames    = Step{Text: "Issue a new certificate with the right subject alternative names. They must include the name or address in the URL and, for a peer certificate, the address that the member connects from.", Docs: "op-guide/security/#notes-for-tls-authentication", General: AsItIs}
 )
 
-// certificateRows are about TLS. Most troubles have a row for peers, one for clients, and one for releases whose lines don't
-// say which port it was. They come before peerRows, because their errors can mention DNS too.
+// certificateRows are about TLS. Most problems have a row for peers, one for clients, and one for releases whose lines
+// don't say which port it was. These rows come before peerRows, because their errors can mention DNS too.
 var certificateRows = []Row{
 	{
 		ID: "peer-certificate-expired", Label: "expired certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,

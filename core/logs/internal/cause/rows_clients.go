@@ -9,7 +9,8 @@ var etcdctlFailures = []Message{
 	{"3.0-3.6", "etcd cluster is unavailable or misconfigured"},
 }
 
-// clientFailures are what etcdctl and etcd's Go client say about a request that failed. Their error says why.
+// clientFailures are what etcdctl and etcd's Go client log about a failed request. The accompanying error gives the
+// reason.
 var clientFailures = slices.Concat(etcdctlFailures, []Message{{"3.3-3.7", "retrying of unary invoker failed"}})
 
 // These steps belong to several remedies.
@@ -17,7 +18,7 @@ var (
 	checkEndpoints = Step{Text: "Check that the client's endpoints are correct and that etcd is running there. The endpoints must match `--advertise-client-urls`, including the scheme. If etcd isn't running, its log says why. An error about a `connect handshake` comes from an HTTP proxy. In that case, add etcd's hosts to the client's `NO_PROXY`.", Docs: "tasks/operator/how-to-check-cluster-status/", General: "Check that the client's endpoints are correct and that the server is running there."}
 )
 
-// clientRows are about requests that etcd refuses. Clients print these errors too, so the sentences don't name the writer.
+// clientRows are about requests that etcd refuses. Clients print these errors too, so the sentences don't use {member}.
 var clientRows = []Row{
 	{
 		ID: "wrong-password", Label: "wrong password", Rank: Client,

@@ -2,7 +2,7 @@ package cause
 
 import "slices"
 
-// alarms are the messages about an alarm. They name it in the message or in a field.
+// alarms are the messages about any alarm. The alarm's name is elsewhere in the message, or in a field.
 var alarms = []Message{
 	{"3.4-3.5", "alarm raised"},
 	{"3.3-3.4", "alarm <*> raised by peer"},
@@ -90,7 +90,8 @@ var dataRows = []Row{
 		MayNeed: ReplaceIfAgain,
 	},
 	{
-		// A stack trace shows this row too; see fact.MatchTrace. A bug can leave the same trace at every start, so it has no MayNeed.
+		// A stack trace can also match this row; see fact.MatchTrace. The row has no MayNeed, because a bug in etcd can
+		// produce the same trace at every start, even if the data is intact.
 		ID: DatabasePanic, Label: "database crash", Rank: Fatal, Topic: files,
 		Messages: []Message{{"3.0-3.7", "invalid page allocation"}},
 		Unless:   []string{"concurrent map", "deadlock", "sync: ", "tx closed", "database not open", "out of memory", "cannot allocate", "no space left", "input/output error", "permission denied"},

@@ -2,7 +2,7 @@ package cause
 
 import "slices"
 
-// startFailures are etcd's words for almost any failure at the start. Their error says why.
+// startFailures are what etcd logs for almost any failure at startup. The accompanying error gives the reason.
 var startFailures = []Message{
 	{"3.4-3.7", "discovery failed"},
 	{"3.4-3.5", "failed to start etcd"},
@@ -10,7 +10,7 @@ var startFailures = []Message{
 	{"3.4-3.7", "creating peer listener failed"},
 }
 
-// fileFailures are about files that etcd could not read or write. Their error says why.
+// fileFailures are messages about files that etcd could not read or write. The accompanying error gives the reason.
 var fileFailures = []Message{
 	{"3.4-3.7", "failed to commit tx"},
 	{"3.4-3.7", "failed to open database"},
@@ -29,8 +29,8 @@ var (
 	findSecondProcess = Step{Text: "Look for a second etcd process that is using the same data directory. To find it, run `fuser` or `lsof` on `member/snap/db`.", Docs: "op-guide/configuration/#member", General: "Look for a second process that is using the same data directory."}
 )
 
-// hostRows are about what the operating system denies a member. They come first, because such an error is the reason for
-// whatever etcd says around it.
+// hostRows are about errors from the operating system, such as a full disk. They come first in the table, because such
+// an error is the real cause, whichever etcd message contains it.
 var hostRows = []Row{
 	{
 		ID: "defragmentation-no-space", Label: "no space to defragment", Rank: Degraded,

@@ -1,6 +1,6 @@
 package cause
 
-// peerFailures are about a connection to a peer that failed. Their error says why.
+// peerFailures are messages about a failed connection to a peer. The accompanying error gives the reason.
 var peerFailures = []Message{
 	{"3.4-3.7", "prober detected unhealthy status"},
 	{"3.1-3.4", "health check for peer <peer> could not connect"},
@@ -13,7 +13,7 @@ var peerFailures = []Message{
 	{"3.2-3.7", "failed to write <peer> on "},
 	{"3.4-3.7", "failed to get cluster response"},
 	{"3.0-3.4", "could not get cluster response from"},
-	{"3.2-3.4", "ROUND_TRIPPER_"}, // It ends the prober's line, and so survives where only the error was pasted.
+	{"3.2-3.4", "ROUND_TRIPPER_"}, // At the end of the prober's line, so it matches even if a user pasted only the error.
 }
 
 // These steps belong to several remedies.

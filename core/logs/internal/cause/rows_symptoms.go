@@ -8,7 +8,8 @@ var (
 	checkSpeed    = Step{Text: "Check the disks and the network if the cluster has a leader. Look at `etcd_disk_wal_fsync_duration_seconds` and `etcd_network_peer_round_trip_time_seconds`.", Docs: "metrics/#disk", General: "Check the disks and the network if the cluster has a leader."}
 )
 
-// symptomRows show trouble without its reason. They come last, so that a row for the error in the same line wins.
+// symptomRows match lines that show a problem but not its cause. They come last, so that a row for a more specific
+// error in the same line wins.
 var symptomRows = []Row{
 	{
 		ID: "not-published", Label: "could not register", Rank: Symptom, Topic: availability, Passes: true,
