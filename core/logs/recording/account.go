@@ -1,10 +1,9 @@
 package recording
 
-// Account is the complete result of analysing one cluster's logs. The page can show it without the
-// logs.
+// Account is the complete result of analysing one cluster's logs. The web app can show it without the logs.
 type Account struct {
 	Recording *Recording
-	Report    Report // with flags, metrics and commands between backticks, like the quotations
+	Report    Report // flags, metrics, commands and quotations appear between backticks
 	Basis     string // what the report is based on: "3 logs, 18 December 2026, UTC"
 	Chart     Chart
 	Text      string  // the report as text

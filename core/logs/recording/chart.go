@@ -2,11 +2,12 @@ package recording
 
 import "glassraft/core"
 
-// Chart is the timeline in a report. It has a few hundred shapes in a row at most, however long the logs are. The zero value
-// stands for logs with too little to draw.
+// Chart is the overview diagram above a report, with a row for each member and time on the horizontal axis. Each row
+// has at most a few hundred shapes, however long the logs are. The zero value means that the logs show too little to
+// draw.
 type Chart struct {
-	From, To core.Time // the time that it covers, on the clock of Moment.At
-	Rows     []string  // their names
+	From, To core.Time // the period shown, measured like Moment.At
+	Rows     []string  // the label of each row
 	Shapes   []Shape   // from back to front; if labels compete for room, the earlier shape wins
 }
 
@@ -15,9 +16,9 @@ type Shape struct {
 	Kind     ShapeKind
 	Row      int // the index in Rows; len(Rows) for a shape that belongs to the time axis
 	From, To core.Time
-	Term     core.Term // of a leadership; 0 if it is unknown, or if the shape stands for several
-	Title    string    // what the shape stands for, with its time
-	Labels   []string  // what to write next to it: the first that has room
+	Term     core.Term // for Kind Leadership, the term; 0 if it is unknown, or if the shape covers several terms
+	Title    string    // the shape's time and description
+	Labels   []string  // alternative labels; the first that fits is drawn next to the shape
 }
 
 // ShapeKind says what a shape stands for.
@@ -29,7 +30,7 @@ const (
 	Leadership                  // a member leads
 	Absence                     // a member is down, or cannot be reached
 	SlowWrite                   // a member waits for its disk
-	Sign                        // a line shows a known cause
+	Sign                        // a log line indicates a known problem
 	Failure                     // a client's request fails
 	Tick                        // a round time on the axis
 )

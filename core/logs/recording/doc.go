@@ -1,14 +1,18 @@
-// Package recording exists for the page; programs that read logs don't need it. It holds the timeline that the logs
-// of a real cluster show, in the form in which the page shows a simulated run: view.Frame and history.Mark.
+// Package recording holds the result of analysing a real cluster's logs, in the form that Glassraft's web app displays.
+// Programs that only want a report can use package logs alone.
 //
-// It doesn't read logs; package logs does, and makes a Recording of them. This package is separate and
-// small, because the page needs it in its main program.
+// logs.Accounts returns an [Account] for each cluster. An account contains a [Report], a [Chart] that gives an overview
+// of the period, and a [Recording], which lists the events one by one. A recording uses the same types as a simulated
+// run (view.Frame and history.Mark), so the web app can display both in the same way:
 //
-// Read recording.go (Moment, State and Frame), report.go (the report's text), chart.go (its
-// timeline), account.go (all of these together) and encode.go (accounts as bytes).
-//
+//	r := account.Recording
 //	for i := range r.Moments {
 //		fmt.Println(r.Moments[i].Clock, r.Moments[i].Sentence)
 //	}
-//	frame := r.Frame(len(r.Moments) - 1)
+//	frame := r.Frame(len(r.Moments) - 1) // the cluster's state after the last event
 package recording
+
+// This package is separate from package logs, and small, because the web app's main WebAssembly module needs it. The
+// logs are analysed in a worker, which sends the accounts with Encode.
+//
+// Read recording.go first, then report.go, chart.go, account.go and encode.go.

@@ -10,14 +10,14 @@ import (
 // ErrDamaged is returned for data that Encode didn't write.
 var ErrDamaged = errors.New("these accounts are damaged")
 
-// Encode returns accounts as bytes, for another program of the same release.
+// Encode serialises accounts. Only Decode from the same release of Glassraft can read the result.
 func Encode(accounts []*Account) []byte {
 	c := codec{numbers: map[string]uint64{}}
 	codeList(&c, &accounts, c.account)
 	return c.bytes
 }
 
-// Decode returns the accounts that Encode has written. It returns ErrDamaged for any other bytes.
+// Decode returns the accounts that Encode has written. It returns ErrDamaged if the bytes are malformed.
 func Decode(bytes []byte) ([]*Account, error) {
 	c := codec{bytes: bytes, decoding: true}
 	var accounts []*Account
@@ -39,7 +39,7 @@ type codec struct {
 	bytes    []byte // the output so far or, when decoding, the remaining input
 	decoding bool
 	damaged  bool
-	numbers  map[string]uint64 // encoding: the number of each string written so far, which stands in for it if it repeats
+	numbers  map[string]uint64 // encoding: the strings written so far, numbered from 1; a repeat is written as its number
 	texts    []string          // decoding: the strings read so far, in order
 }
 

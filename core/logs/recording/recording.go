@@ -12,7 +12,7 @@ import (
 
 // Recording is the timeline of one cluster, as far as its logs show it.
 type Recording struct {
-	Names    []string  // the nodes' names in the logs; S1 is the first
+	Names    []string  // the nodes' names in the logs; Names[0] belongs to node 1
 	Moments  []Moment  // sorted by time
 	Requests []Request // sorted by Sent
 
@@ -22,10 +22,10 @@ type Recording struct {
 // Moment is one event on one node.
 type Moment struct {
 	At       core.Time // the time since the first moment
-	Clock    string    // the time in the logs: "16:06:15.340"
+	Clock    string    // the time of day as the logs show it, such as "16:06:15.340"
 	Sentence string
 	Lines    []Line
-	Mark     history.Mark // the summary for the timeline; Mark.Node is the node where the event happened
+	Mark     history.Mark // what the timeline shows for the event; Mark.Node is the node where it happened
 	State    State        // the state of Mark.Node after the moment
 }
 
@@ -51,7 +51,7 @@ type State struct {
 	Leader      core.NodeID // 0 if the node has no leader
 
 	Last             core.LogID      // the last entry in the node's Raft log
-	Granted, Refused history.NodeSet // the nodes that granted and refused this candidate their votes
+	Granted, Refused history.NodeSet // for a candidate, the nodes that granted or refused their votes
 	Needed           int             // votes needed to win
 
 	Voters, Learners history.NodeSet
@@ -67,8 +67,8 @@ type Request struct {
 	Arrived  int        // the index of the moment at which it arrived; len(Moments) if it never did
 }
 
-// Frame returns the state of the cluster after a moment. With -1, it returns the state before the
-// first.
+// Frame returns the state of the cluster after the moment with the given index. Index -1 gives the state before the
+// first moment.
 func (r *Recording) Frame(moment int) *view.Frame {
 	if r.momentsByNode == nil {
 		r.momentsByNode = make([][]int, len(r.Names))
@@ -100,7 +100,7 @@ func (r *Recording) Frame(moment int) *view.Frame {
 	return f
 }
 
-// node converts the state into the view.Node that the page shows.
+// node converts the state into the view.Node that the web app shows.
 func (s State) node(id core.NodeID, name string) view.Node {
 	n := view.Node{
 		ID: id, Name: name, Up: s.Up, DownReason: s.Why, Paused: s.Paused, DiskHangs: s.DiskHangs,

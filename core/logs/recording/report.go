@@ -15,12 +15,12 @@ type Report []Passage
 type Passage struct {
 	Kind   Kind
 	Text   string // any text quoted from the logs is between backticks, and contains no backticks itself
-	When   string // of an incident: its time; empty if the logs have no times
-	Title  string // of an incident: what happened; Text has both When and this
+	When   string // for Kind Incident, the time; empty if the logs have no times
+	Title  string // for Kind Incident, what happened; Text combines When and Title
 	Guess  bool   // the sentence is likely true, but the lines do not prove it
-	Status Status // of a sentence of the summary
+	Status Status // only meaningful for Kind Summary
 	Lines  []Line // the log lines that support the sentence
-	Link   string // a page of the makers' documentation; may be empty
+	Link   string // the URL of related documentation, usually etcd's; may be empty
 	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
 	Script string // a script that reproduces the election that the passage is about; may be empty
 }
@@ -39,7 +39,7 @@ const (
 	Step                 // a piece of advice, whose first sentence is a short instruction
 )
 
-// Status marks a sentence about how the cluster is when the logs end.
+// Status marks a sentence about the cluster's state at the end of the logs as good news or as a risk.
 type Status uint8
 
 // The statuses. Most sentences have none.
@@ -49,16 +49,18 @@ const (
 	Risk            // something is still wrong, or may be
 )
 
-// Page is the placeholder for the address of Glassraft's page in texts.
+// Page is the placeholder for the web app's URL in the links to lessons.
 const Page = "index.html"
 
-// linesShown is how many lines the text cites for each passage.
+// linesShown is the maximum number of log lines that Passage.String cites.
 const linesShown = 4
 
-// leadSentencesMax is how many sentences the text has between the verdict and the advice, so that the first command is among its first ten lines.
+// leadSentencesMax limits the sentences that Report.String prints between the verdict (the summary's first sentence)
+// and the advice, so that the first command appears within the first ten lines.
 const leadSentencesMax = 3
 
-// withEarlyAdvice returns the passages in the order of the text, in which the advice comes before the rest of a long summary.
+// withEarlyAdvice returns the passages in the order in which String prints them. If the summary is long and the advice
+// contains a command, part of the summary moves to a new section after the advice.
 func (r Report) withEarlyAdvice() Report {
 	summary, end := 0, 0
 	for i, p := range r {
@@ -79,7 +81,7 @@ func (r Report) withEarlyAdvice() Report {
 		}
 	}
 	lead, rest := Report{r[0], r[1]}, Report{{Kind: Section, Text: "What else the logs show"}}
-	for _, p := range r[2:summary] { // Warnings come before other sentences.
+	for _, p := range r[2:summary] { // Sentences about risks have priority for staying in the summary.
 		room := 1 + leadSentencesMax - len(lead)
 		if p.Status == Risk && room > 0 || room > risks {
 			lead = append(lead, p)
