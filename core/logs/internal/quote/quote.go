@@ -84,8 +84,8 @@ func (e escapedError) Unwrap() error { return e.err }
 // shellBytesMax limits a value in a command.
 const shellBytesMax = 1000
 
-// Shell returns a text as one word of a POSIX shell. It returns false for a text that cannot stand in a command of a report: one
-// that is empty or long, looks like a flag, or has characters that Code would escape.
+// Shell quotes text as one word for a POSIX shell. It returns false if the text is unsafe to use in a suggested
+// command, because it is empty or too long, looks like a flag, or has characters that Code would escape.
 func Shell(text string) (word string, ok bool) {
 	isPrintable := Escape(text) == text && !strings.Contains(text, "`")
 	if text == "" || len(text) > shellBytesMax || text[0] == '-' || !isPrintable {

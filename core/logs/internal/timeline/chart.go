@@ -16,10 +16,10 @@ import (
 )
 
 const (
-	chartSlots        = 200                // shapes of one kind in a row become one if they are less than one of this many slots apart
-	chartMarginMin    = 10 * record.Second // the least time that a chart shows before and after the trouble, if the logs cover it
+	chartSlots        = 200                // the time axis has this many slots; similar items less than a slot apart are merged
+	chartMarginMin    = 10 * record.Second // the minimum time shown before and after the problems, if the logs cover it
 	chartTicksMax     = 8
-	labelledWritesMax = 8 // if a member has more slow writes, they get one label together
+	labelledWritesMax = 8 // a member's slow writes share one label if there are more than this
 )
 
 // chartItem is something that a chart shows. Several items can become one shape.
@@ -42,7 +42,7 @@ type chartWriter struct {
 	items []chartItem
 }
 
-// drawChart returns the timeline of the report. Its times are relative to origin.
+// drawChart returns the chart for a cluster. Its times are relative to origin.
 func drawChart(v *wording.Voice, origin record.Time) recording.Chart {
 	w := &chartWriter{Voice: v, rowOf: map[fact.ID]int{}}
 	for _, m := range v.Cluster.Members[:min(len(v.Cluster.Members), core.NodesMax)] {
@@ -117,7 +117,8 @@ func (w *chartWriter) addAbsences() {
 	}
 }
 
-// addSlowWritesAndCauses adds the slow writes and the lines that show a known cause. A writer whose id is unknown gets a row, too.
+// addSlowWritesAndCauses adds the slow disk writes and the lines that match a known cause. A writer whose ID is unknown
+// also gets a row.
 func (w *chartWriter) addSlowWritesAndCauses() {
 	rowOfStream := map[int]int{}
 	add := func(f *fact.Fact, item chartItem) {
@@ -174,10 +175,11 @@ func (w *chartWriter) addFailures() {
 	}
 }
 
-// addGaps adds the times without a leader. All rows must exist.
+// addGaps adds the periods without a leader. Call it after all rows have been added, because it uses len(w.rows) to
+// mean the time axis.
 func (w *chartWriter) addGaps() {
 	for _, g := range w.Cluster.Gaps {
-		if g.MissedBy != nil || g.Cause == analysis.CauseTransfer || g.Length() == 0 { // The report does not say that there was no leader.
+		if g.MissedBy != nil || g.Cause == analysis.CauseTransfer || g.Length() == 0 { // The report doesn't call these periods leaderless either.
 			continue
 		}
 		item := chartItem{kind: recording.NoLeader, row: len(w.rows), from: g.From, to: g.To, name: "no " + wording.MissingNoun(g)}
@@ -188,7 +190,8 @@ func (w *chartWriter) addGaps() {
 	}
 }
 
-// span returns the time that the chart covers: the trouble with a margin or, if there was none, all of the logs.
+// span returns the period that the chart covers: all items other than leaderships, plus a margin. If there are only
+// leaderships, it covers the whole of the logs.
 func (w *chartWriter) span() (from, to record.Time) {
 	if len(w.items) == 0 {
 		return 0, 0
@@ -226,8 +229,9 @@ func (w *chartWriter) shapes(from, to record.Time) (all []recording.Shape) {
 	return all
 }
 
-// rowShapes turns the items of one kind in one row, sorted by time, into shapes. Items that end at about the same time become
-// one shape, if they also begin together or lie inside the first.
+// rowShapes converts items to shapes. The items must have the same kind and row, and be sorted by time. An item is
+// merged into an earlier one if it lies inside it, or if both of its ends are less than a slot later. Repeated labels
+// are shortened or dropped.
 func (w *chartWriter) rowShapes(items []chartItem, slot record.Time) (shapes []recording.Shape) {
 	kind := items[0].kind
 	labelled := map[string]bool{}
@@ -251,7 +255,7 @@ func (w *chartWriter) rowShapes(items []chartItem, slot record.Time) (shapes []r
 	switch {
 	case isCrowded:
 		shapes[len(shapes)/2].Labels = summary
-	case kind == recording.NoLeader: // Only the longest takes room on the axis.
+	case kind == recording.NoLeader: // Label only the longest gap, to save room on the axis.
 		slices.SortStableFunc(shapes, func(a, b recording.Shape) int { return cmp.Compare(b.To-b.From, a.To-a.From) })
 		for i := 1; i < len(shapes); i++ {
 			shapes[i].Labels = nil
@@ -260,7 +264,7 @@ func (w *chartWriter) rowShapes(items []chartItem, slot record.Time) (shapes []r
 	return shapes
 }
 
-// shape returns the shape that stands for some items.
+// shape merges items into one shape.
 func (w *chartWriter) shape(items []chartItem) recording.Shape {
 	first := items[0]
 	s := recording.Shape{Kind: first.kind, Row: first.row, From: core.Time(first.from), Term: core.Term(first.term)}
@@ -287,7 +291,7 @@ func (w *chartWriter) shape(items []chartItem) recording.Shape {
 	return s
 }
 
-// tickSteps are the round times that can lie between two ticks.
+// tickSteps are the possible intervals between two ticks.
 var tickSteps = [...]record.Time{
 	record.Second, 2 * record.Second, 5 * record.Second, 10 * record.Second, 30 * record.Second,
 	record.Minute, 2 * record.Minute, 5 * record.Minute, 10 * record.Minute, 30 * record.Minute,
@@ -316,7 +320,8 @@ func (w *chartWriter) ticks(from, to record.Time) (all []recording.Shape) {
 	return all
 }
 
-// withoutDomain returns host names without their domain, if all have the same. A picture has little room for a name.
+// withoutDomain removes the domain from host names if they all have the same domain, because diagrams have little room
+// for names.
 func withoutDomain(names []string) []string {
 	short, shared := make([]string, len(names)), ""
 	for i, name := range names {

@@ -13,8 +13,7 @@ import (
 	"glassraft/core/logs/recording"
 )
 
-// timelineEvent is one event on a member's timeline: a fact, the start or end of an absence, or the start
-// of a stall.
+// timelineEvent is one event on a member's timeline. Exactly one of the fields after member is set.
 type timelineEvent struct {
 	at           record.Time
 	member       *analysis.Member
@@ -32,16 +31,17 @@ type recorder struct {
 	out           *recording.Recording
 	first         record.Time // the time of the first moment
 	states        []recording.State
-	replaying     map[*analysis.Member]bool // the members that are replaying old changes after a start
+	replaying     map[*analysis.Member]bool // the members that have just started and are logging old membership changes again
 	latestRequest map[[2]core.NodeID]int    // the index in Requests of the latest request from one node to another
 	nodeIDs       map[fact.ID]core.NodeID   // the node number of each member
 	lastLedTerm   map[core.NodeID]core.Term // the term that each node led last
 }
 
-// Moments returns all that happened in a cluster, moment by moment.
+// Moments returns all events in a cluster as a recording.
 func Moments(v *wording.Voice) *recording.Recording { return newRecorder(v).out }
 
-// ForPage returns the moments and the chart of a cluster as the page shows them.
+// ForPage returns the recording and the chart for the web app. Unlike Moments, it adds a final moment, shortens host
+// names, and limits the number of moments.
 func ForPage(v *wording.Voice) (*recording.Recording, recording.Chart) {
 	r := newRecorder(v)
 	r.addEnd()
@@ -88,7 +88,7 @@ func (r *recorder) addEnd() {
 	end.Mark = r.mark(n, end.State, end.State)
 	for i := range r.out.Requests {
 		if q := &r.out.Requests[i]; q.Arrived == len(r.out.Moments) {
-			q.Arrived++ // It never did.
+			q.Arrived++ // The request never arrived, so keep Arrived equal to len(Moments).
 		}
 	}
 	r.out.Moments = append(r.out.Moments, end)
@@ -216,8 +216,7 @@ func (r *recorder) markArrived(from, to core.NodeID, moment int) {
 	}
 }
 
-// momentsMax limits the number of moments in an account's timeline, because the page cannot usefully show
-// more.
+// momentsMax limits the number of moments in an account's timeline, because the web app cannot usefully show more.
 const momentsMax = 50_000
 
 // truncateRecording shortens a recording to its last count moments. It also keeps each node's latest moment

@@ -14,8 +14,8 @@ import (
 // UnknownTime is printed in place of a time if the logs have no timestamps.
 const UnknownTime = "an unknown time"
 
-// FormatTime formats a time of day as the logs do: 16:06:15.340, or 16:06:15 if it is coarse. If the
-// logs of the cluster cover several days, the date comes first.
+// FormatTime formats a time of day as the logs do: 16:06:15.340, or 16:06:15 if coarse is set. If the cluster's logs
+// cover several days, the date comes first.
 func (v *Voice) FormatTime(at record.Time, coarse bool) string {
 	return v.FormatTimeAmong([]*analysis.Cluster{v.Cluster}, at, coarse)
 }
@@ -77,7 +77,7 @@ func FormatDuration(t record.Time) string {
 	return formatUnits(english.Count(int(t/record.Day), "day"), t%record.Day/record.Hour, "h")
 }
 
-// formatUnits appends a count of the smaller unit to a duration, unless that is 0.
+// formatUnits appends count and unit to larger, unless count is 0.
 func formatUnits(larger string, count record.Time, unit string) string {
 	if count == 0 {
 		return larger
@@ -110,6 +110,7 @@ func FormatOccurrences(n int) string {
 // numberWords are the numbers that a sentence spells out.
 var numberWords = [...]string{"no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"}
 
+// SpellNumber returns "no" for 0, a word for 1 to 9, and digits otherwise.
 func SpellNumber(n int) string {
 	if n >= 0 && n < len(numberWords) {
 		return numberWords[n]

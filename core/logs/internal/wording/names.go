@@ -14,7 +14,8 @@ import (
 	"glassraft/core/say"
 )
 
-// MemberName returns the name of a member, or else its id. It returns "" if the report has neither, or may not show the id.
+// MemberName returns the name of a member. For an unknown member it returns the ID, or "" if the ID is 0 or the report
+// is anonymous.
 func (v *Voice) MemberName(id fact.ID) string {
 	switch m := v.Cluster.ByID[id]; {
 	case m != nil:
@@ -25,13 +26,15 @@ func (v *Voice) MemberName(id fact.ID) string {
 	return v.FormatID(id)
 }
 
-// WriterName says who wrote a line. It returns "" if there is only one writer, without a name.
+// WriterName names the writer of a line. If the writer has no name, the result refers to its file, or is "" if there is
+// only one file.
 func (v *Voice) WriterName(f *fact.Fact) string {
 	name, _ := v.listWriters([]*fact.Fact{f})
 	return name
 }
 
-// listWriters lists the writers of some lines, those with a name first, and returns how many of them have one.
+// listWriters returns a phrase that lists the writers of lines, and the number of writers that have a name. Writers
+// without a name come last, as "the member that wrote FILE".
 func (v *Voice) listWriters(lines []*fact.Fact) (list string, named int) {
 	var names, files []string
 	for _, w := range v.Cluster.IdentifyWriters(lines) {
@@ -58,12 +61,13 @@ func sortNames(names []string) []string {
 	return slices.Compact(names)
 }
 
-// ListPeers lists members by their ids.
+// ListPeers returns a phrase that lists the names of the members with the given IDs.
 func (v *Voice) ListPeers(ids []fact.ID) string {
 	return say.List(analysis.Map(ids, func(id fact.ID) string { return cmp.Or(v.MemberName(id), "a peer") }))
 }
 
-// ShortenList replaces the names beyond ListedNamesMax with their number.
+// ShortenList replaces the names beyond ListedNamesMax with a count, such as "two others" for the noun "other". It may
+// overwrite an element of names.
 func ShortenList(names []string, noun string) []string {
 	if len(names) <= ListedNamesMax {
 		return names
@@ -71,7 +75,8 @@ func ShortenList(names []string, noun string) []string {
 	return append(names[:ListedNamesMax], SpellNumber(len(names)-ListedNamesMax)+" "+noun+english.Choose(len(names)-ListedNamesMax, "", "s"))
 }
 
-// AddressOf returns the host and port at which the others reach a member. It returns "" if the report lacks it, or may not show it.
+// AddressOf returns the host and port of a member's peer URL. It returns "" if they are unknown or the report is
+// anonymous.
 func (v *Voice) AddressOf(m *analysis.Member) string {
 	if m == nil || v.Anonymous {
 		return ""
@@ -87,6 +92,7 @@ func (v *Voice) Subject(f *fact.Fact) string {
 // Object names the writer of a line within a sentence.
 func (v *Voice) Object(f *fact.Fact) string { return cmp.Or(v.WriterName(f), "this member") }
 
+// NamesOf returns a phrase that lists the members' names.
 func NamesOf(members []*analysis.Member) string {
 	return say.List(analysis.Map(members, func(m *analysis.Member) string { return m.Name }))
 }
@@ -94,7 +100,8 @@ func NamesOf(members []*analysis.Member) string {
 // ListedNamesMax limits the members that a sentence names.
 const ListedNamesMax = 5
 
-// Placeholders returns a function that fills in the placeholders of a row's sentence from its lines.
+// Placeholders returns a function that fills in {member}, {peer} and {took} in a text from the table of causes (see
+// cause.Row.Says), using the given lines. The function also capitalises the text.
 func (v *Voice) Placeholders(lines []*fact.Fact) func(string) string {
 	peerNames := map[string]bool{}
 	longest := record.Time(0)
@@ -119,7 +126,7 @@ func (v *Voice) Placeholders(lines []*fact.Fact) func(string) string {
 	replacer := strings.NewReplacer("{member}", member, "{peer}", peer, "{took}", took)
 	return func(text string) string {
 		beginsWithName := strings.HasPrefix(text, "{member}") && named > 0
-		if text = replacer.Replace(text); beginsWithName || text == "" { // A name keeps its small letter.
+		if text = replacer.Replace(text); beginsWithName || text == "" { // Don't capitalise a member's name.
 			return text
 		}
 		return say.Capitalise(text)

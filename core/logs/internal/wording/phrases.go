@@ -17,8 +17,9 @@ func (v *Voice) FormatStart(r *analysis.Leadership) string {
 	return v.FormatTime(r.From, r.Began.Coarse)
 }
 
-// RefusalReason says why a member refused its vote, from the numbers in its line: a member only votes
-// for a log that is at least as up to date as its own, and only once in a term.
+// RefusalReason returns a clause (", because ...") that says why voter refused to vote for candidate, or "" if the logs
+// don't show it. It uses the numbers in the line f: a member only votes for a log that is at least as up to date as its
+// own, and only once in a term.
 func (v *Voice) RefusalReason(candidate, voter *analysis.Member, f *fact.Fact) string {
 	if f.Kind != fact.RefusedVote {
 		for _, later := range analysis.FactsBetween(candidate.Facts, f.At, f.At+v.Cluster.GracePeriod()) { // a later line may show the last entries of both Raft logs
@@ -39,7 +40,7 @@ func (v *Voice) RefusalReason(candidate, voter *analysis.Member, f *fact.Fact) s
 	return ""
 }
 
-// RolePhrase returns "led" or "followed NAME" for a fact that FirstLeaderFact returned.
+// RolePhrase returns "was the leader" or "followed NAME" for a fact that FirstLeaderFact returned.
 func (v *Voice) RolePhrase(f *fact.Fact) string {
 	if f.Kind == fact.BecameLeader || f.Peer == f.Member {
 		return "was the leader"
@@ -81,7 +82,7 @@ func (v *Voice) GapLength(g *analysis.LeaderGap) string {
 	return fmt.Sprintf("%d to %d s", low, low+1)
 }
 
-// RequestNoun returns "write" or "read" if all requests are of that kind.
+// RequestNoun returns "write" or "read" if all requests are of that kind, and otherwise "request".
 func RequestNoun(requests []*fact.Fact) string {
 	all := func(kinds ...fact.Kind) bool {
 		return !slices.ContainsFunc(requests, func(f *fact.Fact) bool { return !slices.Contains(kinds, f.Kind) })

@@ -23,11 +23,11 @@ func (v *Voice) Quote(text string) string {
 	return quote.Code(text)
 }
 
-// QuoteError returns an error of reading for use in a sentence.
+// QuoteError formats a read error for use in a sentence.
 func QuoteError(err error) string { return quote.Code(english.ClipMiddle(err.Error(), quotedBytesMax)) }
 
-// Sanitise escapes and shortens text from a log. Host names and keys can't be told from other words, so
-// an anonymous report keeps only the phrases that etcd is known to write.
+// Sanitise escapes and shortens text from a log. Host names and keys can't be distinguished from other words, so an
+// anonymous report keeps only the phrases that etcd is known to write. If there are none, the result is Redacted.
 func (v *Voice) Sanitise(text string) string {
 	if !v.Anonymous {
 		return quote.Escape(english.ClipMiddle(text, quotedBytesMax))

@@ -10,16 +10,17 @@ import (
 	"glassraft/core/logs/recording"
 )
 
-// Voice names the members, files and times of one cluster, and quotes its lines.
+// Voice formats the member names, file names, times and quotations for one cluster's report.
 type Voice struct {
 	Cluster   *analysis.Cluster
 	Anonymous bool
 	Program   record.Program
 	Files     []string     // the name of each file in the report
-	Cited     map[int]bool // the files of which the report has cited a line so far, by their index in Files
+	Cited     map[int]bool // the files that the report has cited so far, as indexes in Files
 }
 
-// NewVoice returns the voice for a cluster. An anonymous one renames the members, until done is called.
+// NewVoice returns the Voice for a cluster. If anonymous is set, it renames the cluster's members in place to S1, S2
+// and so on. The caller must call done to restore their names.
 func NewVoice(cluster *analysis.Cluster, anonymous bool) (v *Voice, done func()) {
 	v = &Voice{Cluster: cluster, Anonymous: anonymous, Program: cluster.Group().Program, Files: FileNames(cluster.Logs), Cited: map[int]bool{}}
 	if !anonymous {
@@ -42,8 +43,8 @@ func (v *Voice) LineOf(f *fact.Fact) recording.Line {
 	return v.LineAt(reading.Position{File: v.Cluster.Logs.Streams[f.Stream].File, Line: f.Line})
 }
 
-// LineAt returns a position as a report cites it, and adds its file to Cited. The lines of a file may have been read in
-// another order.
+// LineAt converts a position to the file name and line number that a report cites, and adds the file to Cited. The
+// number can differ from p.Line, because the reader may reorder lines, as in a log with the newest line first.
 func (v *Voice) LineAt(p reading.Position) recording.Line {
 	v.Cited[p.File] = true
 	return recording.Line{File: v.Files[p.File], Number: v.Cluster.Logs.Files[p.File].Numbering.InFile(p.Line)}
@@ -60,7 +61,8 @@ func (v *Voice) FormatID(id fact.ID) string {
 // IsEtcd reports whether the report is about etcd itself, and so may name its commands, flags and releases.
 func (v *Voice) IsEtcd() bool { return v.Program == record.Etcd }
 
-// HasEtcdServer reports whether the program is etcd or embeds it, so that its stops and failed requests leave known lines.
+// HasEtcdServer reports whether the program is etcd or embeds it. Only then can its log lines about stops and failed
+// requests be recognised.
 func (v *Voice) HasEtcdServer() bool { return !v.Program.HasOwnServer() }
 
 // ProgramName returns what a sentence calls the program.
