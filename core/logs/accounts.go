@@ -21,9 +21,9 @@ import (
 	"glassraft/core/say"
 )
 
-// Accounts reads logs and returns the complete result for each cluster: its report, its timeline, and
-// the text of the lines that they cite. Clusters that others have replaced come last. It opens each log twice. It returns ErrNoRaft if the logs say
-// nothing about raft.
+// Accounts reads logs and returns everything that the web app shows for each cluster: the report, the timeline, and the
+// text of the cited lines. Replaced clusters (see Report.Replaced) come last. Accounts opens each source twice. If
+// the logs say nothing about Raft, it returns an error that matches ErrNoRaft.
 func Accounts(sources []Source) ([]*recording.Account, error) {
 	sources = withUniqueNames(sources)
 	r := NewReader()
@@ -42,7 +42,8 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 	return all, nil
 }
 
-// unreadError says why no log could be read. It counts as ErrNoRaft, whose text would distract from the reason.
+// unreadError says why no log could be read. It matches ErrNoRaft in errors.Is, but omits the text of ErrNoRaft, which
+// would distract from the real reason.
 type unreadError struct{ error }
 
 func (e unreadError) Unwrap() []error { return []error{e.error, ErrNoRaft} }
@@ -91,7 +92,8 @@ func (r *Reader) account(cluster *analysis.Cluster) *recording.Account {
 	return a
 }
 
-// capitaliseTitle gives a title a capital letter, unless it begins with a name.
+// capitaliseTitle capitalises a title, unless it begins with a member's name or a word that contains anything but
+// letters.
 func capitaliseTitle(title string, names []string) string {
 	if word, _, _ := strings.Cut(title, " "); word == "" || strings.TrimFunc(word, unicode.IsLetter) != "" || slices.Contains(names, word) {
 		return title
@@ -105,7 +107,7 @@ const (
 	quoteBytesMax = 2_000
 )
 
-// citedNames maps the name of each log to the one by which a report cites it.
+// citedNames maps the full name of each log to the short name under which reports cite it.
 func (r *Reader) citedNames() map[string]string {
 	names := map[string]string{}
 	for i, name := range wording.FileNames(&r.logs) {

@@ -12,7 +12,7 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// ErrNoRaft is returned if no file has a line about raft.
+// ErrNoRaft is returned if no file has a line about Raft.
 var ErrNoRaft = errors.New("found no etcd log lines about Raft (expected lines such as \"8e9e05c52164694d became leader at term 2\", in a log from etcd 2.2 or later)")
 
 // Reader reads logs and keeps what they say about raft, disks and members.
@@ -24,7 +24,7 @@ type Reader struct {
 // NewReader returns an empty reader. Read all logs before you ask for a report.
 func NewReader() *Reader { return &Reader{} }
 
-// Source is a log that can be opened. If Open returns an io.Closer, it is closed after reading.
+// Source is a named log file or archive. If the reader that Open returns is an io.Closer, it is closed after reading.
 type Source struct {
 	Name string
 	Open func() (io.Reader, error)
@@ -42,15 +42,18 @@ func (s Source) read(do func(from io.Reader) error) error {
 	return do(from)
 }
 
-// Read reads one log, or all logs in a zip or tar archive. Logs of several members may come in any order, also in one
-// file, but a report says less about a file that mixes them without a prefix that names each line's writer.
-// It returns an error if reading fails or the logs exceed a limit; what was read before that still counts.
+// Read reads one log, or all logs in a zip or tar archive. The logs of different members can be read in any order. One
+// file can also contain several members' logs, but the report says less unless each line has a prefix that names its
+// pod or host.
+//
+// Read returns an error if reading fails or the logs exceed a size limit. The lines read up to that point are still
+// used.
 func (r *Reader) Read(name string, from io.Reader) error {
 	return errors.Join(r.logs.ReadLogs(name, from)...)
 }
 
-// ReadAll reads logs. If it can't read one to its end, it continues with the next, and the report says
-// so.
+// ReadAll reads all sources. If one can't be read to its end, ReadAll continues with the next, and the reports mention
+// the error.
 func (r *Reader) ReadAll(sources []Source) {
 	for _, s := range sources {
 		err := s.read(func(from io.Reader) error {
@@ -63,8 +66,9 @@ func (r *Reader) ReadAll(sources []Source) {
 	}
 }
 
-// MayBeLog reports whether a file that begins with head, its first 4 KiB, is worth reading: it is text, or of a
-// form that Read unpacks or names in its error. Use it to choose among the files of a folder.
+// MayBeLog reports whether a file is worth passing to Read, given its first 4 KiB. That is true for text, and for the
+// archive and compression formats that Read recognises, even if it can't unpack them. Use it to choose among the files
+// in a directory.
 func MayBeLog(head []byte) bool { return record.MayBeLog(head) }
 
 // listedReadErrorsMax is the maximum number of read errors that Missing lists. A folder may have many logs that the
@@ -81,7 +85,7 @@ func (r *Reader) Missing(o Options) []Claim {
 	return all
 }
 
-// listedNoLogsMax is how many files that are not logs Missing names. A data folder has many of the same kind.
+// listedNoLogsMax limits how many non-log files Missing lists. An etcd data directory has many such files.
 const listedNoLogsMax = 3
 
 func (r *Reader) unreadLogs(o Options) []Claim {
@@ -98,7 +102,7 @@ func (r *Reader) unreadLogs(o Options) []Claim {
 	return all
 }
 
-// analyse returns the clusters that get a report, by time. No further log can be read afterwards.
+// analyse returns the clusters that get a report, sorted by time. No further log can be read afterwards.
 func (r *Reader) analyse() []*analysis.Cluster {
 	if !r.logs.IsFinished {
 		r.logs.Finish()

@@ -19,21 +19,22 @@ type Options struct {
 // Report explains what happened in one cluster.
 type Report struct {
 	Date      string     // the date of the first line, with its time zone: "18 December 2026, UTC"; empty if unknown
-	Causes    []string   // the ids of the troubles that were found, such as "wal-damaged", the most important first
-	Summary   []Claim    // the main points in a few sentences; the first is the verdict
+	Causes    []string   // the IDs of the problems found, such as "wal-damaged", the most important first
+	Summary   []Claim    // the main points in a few sentences; the first gives the overall verdict
 	Seen      []Claim    // how each member last started, and the last error and the last line of each log
 	Incidents []Incident // sorted by time
 	Omitted   int        // the number of less harmful incidents that were left out of Incidents
-	// Unexplained are the warnings, errors and unreadable lines that the report does not account for: fatal
+	// Unexplained lists the warnings, errors and unreadable lines that the report cannot explain: fatal
 	// errors first, then the most frequent.
 	Unexplained []Claim
 	Leaders     []Claim  // the leader of each term, sorted by term
 	Harmless    []Claim  // lines that look worse than they are
 	Next        []Advice // what to do now, the most urgent first
 	Unknown     []Claim  // what the logs cannot show
-	Members     []Claim  // the members, and whose log is missing
-	Roster      []Member // the members as values, sorted by name
-	// Replaced is true if the members have gone on in another cluster of the same logs, as after a restore. Next is empty then.
+	Members     []Claim  // sentences that list the members, and say whose log is missing
+	Roster      []Member // the members as structured data, sorted by name
+	// Replaced is true if the logs later show the members in a different cluster, for example after a restore.
+	// In that case, Next is empty.
 	Replaced bool
 }
 
@@ -56,10 +57,10 @@ func (i Incident) Time() string {
 
 // Claim is a sentence with the lines that prove it.
 type Claim struct {
-	Text   string // commands and quotations from the logs are between backticks, and have no backticks or control characters
+	Text   string // commands and log quotations appear between backticks, and contain no backticks or control characters
 	Guess  bool   // the sentence is likely true, but the lines do not prove it
 	Lines  []Line
-	Status recording.Status // of a sentence of the summary
+	Status recording.Status // marks good news or a remaining risk; only meaningful in Report.Summary
 }
 
 // Line is the position of a line in a log file.
@@ -68,14 +69,16 @@ type Line = recording.Line
 // Advice is a recommended next step. The first sentence of its text is a short instruction.
 type Advice struct {
 	Text   string
-	Link   string // a page of the makers' documentation; may be empty
+	Link   string // the URL of related documentation, usually etcd's; may be empty
 	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
-	// Destructive is true for a part of a repair that can destroy data. A read-only check and a backup come before it.
+	// Destructive is true if the step is part of a repair that can destroy data. Earlier steps then recommend a
+	// read-only check and a backup.
 	Destructive bool
 }
 
-// Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if neither etcd nor raft wrote
-// any of the lines; the error then quotes the last error and the last line of each text that has an error.
+// Explain returns a report for each cluster in the logs, sorted by time. If none of the lines came from etcd or
+// etcd/raft, it returns an error that matches ErrNoRaft. That error also quotes the last error and the last line of
+// each file that contains an error.
 func (r *Reader) Explain(o Options) ([]*Report, error) {
 	all := analysis.Map(r.analyse(), func(an *analysis.Cluster) *Report { return r.report(an, o) })
 	if len(all) == 0 {
@@ -122,7 +125,7 @@ func (r *Reader) report(cluster *analysis.Cluster, o Options) *Report {
 	return w.out
 }
 
-// dropRepeats removes the sentences of the incidents that the report has said already.
+// dropRepeats removes a sentence from an incident if it already appears in the summary or earlier in the incidents.
 func (r *Report) dropRepeats() {
 	said := map[string]bool{}
 	for _, c := range r.Summary {
@@ -140,7 +143,7 @@ func (r *Report) dropRepeats() {
 // citedLinesMax limits the lines that a claim cites.
 const citedLinesMax = 100
 
-// claim returns a sentence that cites the lines of some facts. It skips facts that are nil.
+// claim formats a sentence that cites the log lines of proofs. It skips nil facts.
 func (w *reportWriter) claim(proofs []*fact.Fact, format string, args ...any) Claim {
 	c := Claim{Text: fmt.Sprintf(format, args...)}
 	for _, f := range proofs {
@@ -235,7 +238,7 @@ func (a Advice) passage() recording.Passage {
 	return recording.Passage{Kind: recording.Step, Text: a.Text, Link: a.Link, Lesson: a.Lesson}
 }
 
-// Member is a member of the cluster that the logs name.
+// Member is a member of the cluster that appears in the logs.
 type Member struct {
 	Name   string
 	ID     string // in hexadecimal; empty in an anonymous report

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// stopPhrases say how an absence came about.
+// stopPhrases say how a member stopped or became unreachable.
 var stopPhrases = [...]string{
 	analysis.EndUnknown:      "stopped",
 	analysis.EndSignal:       "received a stop signal",

@@ -11,7 +11,7 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// describeAddition describes a new voter that cost the majority.
+// describeAddition describes how adding a voter cost the cluster its quorum.
 func (w *reportWriter) describeAddition(f *analysis.Finding, a *analysis.Addition) description {
 	name := f.Members[0].Name
 	if f.Over {
@@ -20,13 +20,14 @@ func (w *reportWriter) describeAddition(f *analysis.Finding, a *analysis.Additio
 	return onlyIfMain(w.claim(f.Lines, "Adding %s as a voter cost the cluster its quorum, because the new member never responded.", name))
 }
 
-// describeIgnoredCandidate describes a member that keeps asking for the vote of one that has a leader.
+// describeIgnoredCandidate describes a candidate whose vote requests are ignored because the recipient still has a
+// leader.
 func (w *reportWriter) describeIgnoredCandidate(f *analysis.Finding) description {
 	const text = "%s had no contact with a leader and kept asking for votes%s, although %s had a leader."
 	return onlyIfMain(w.claim(f.Lines, text, f.Members[0].Name, w.Span(f.Lines), w.Cluster.ByID[f.Lines[0].Member].Name))
 }
 
-// describeCampaign describes a campaign in vain.
+// describeCampaign describes a member's repeated failure to win an election.
 func (w *reportWriter) describeCampaign(c *analysis.Campaign) description {
 	name, proofs := c.Member.Name, []*fact.Fact{c.Attempts[0]}
 	for _, s := range c.Silences {
@@ -64,7 +65,7 @@ func (w *reportWriter) campaignIncident(c *analysis.Campaign) Incident {
 	return Incident{When: w.When(c.Attempts[0]), Title: c.Member.Name + " could not win an election", Claims: claims}
 }
 
-// silencePhrases say what a peer did instead of voting.
+// silencePhrases say how a peer reacted to a candidate's vote requests.
 var silencePhrases = [...]string{
 	analysis.SilenceStopped:  "had stopped",
 	analysis.SilenceRefused:  "refused connections",

@@ -8,7 +8,8 @@ import (
 	"glassraft/core/say"
 )
 
-// describeExcerpt says what logs without a leader or a known trouble show.
+// describeExcerpt is the fallback summary for logs that show neither a leader nor a known problem. It lists the few
+// events that they do show.
 func (w *reportWriter) describeExcerpt() Claim {
 	var shown []string
 	var proofs []*fact.Fact
@@ -49,7 +50,7 @@ func (w *reportWriter) describeExcerpt() Claim {
 // listedEventsMax limits the events that one sentence of the summary lists.
 const listedEventsMax = 4
 
-// missingParts says what an excerpt lacks.
+// missingParts returns the sentences for Report.Unknown that apply if the logs are too short to show a leader.
 func (w *reportWriter) missingParts() (all []string) {
 	if len(w.Cluster.Leaderships) == 0 && w.Cluster.Current(func(f *analysis.Finding) bool { return f.ID == analysis.IDNoMajority }) == nil {
 		all = append(all, "Whether the cluster has a leader. None of the log lines names a leader.")

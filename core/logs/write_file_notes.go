@@ -6,7 +6,8 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// writeFileNotes says where the form of the logs leaves their times or the numbers of their lines open.
+// writeFileNotes adds to Report.Unknown the uncertainties that come from the log format: daylight saving time, leap
+// days and line numbers.
 func (w *reportWriter) writeFileNotes() {
 	add := func(format string, args ...any) { w.out.Unknown = append(w.out.Unknown, w.claim(nil, format, args...)) }
 	for _, c := range w.Cluster.Logs.Calendar.Changes {

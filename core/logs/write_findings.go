@@ -7,9 +7,9 @@ import (
 
 // description is what a report can say about a finding.
 type description struct {
-	ifMain    []Claim  // for a main finding; the first sentence names the cause
-	ifNotMain []Claim  // what the summary says instead if it is not a main finding
-	incident  Incident // the evidence; it has no title if other incidents give that
+	ifMain    []Claim  // the summary's sentences if the finding is a main one; the first names the cause
+	ifNotMain []Claim  // the summary's sentences otherwise
+	incident  Incident // the evidence; omitted if its title is empty, as when other incidents cover it
 }
 
 // describeFindings describes each finding, for the summary and the incidents.
@@ -19,10 +19,10 @@ func (w *reportWriter) describeFindings() {
 	}
 }
 
-// onlyIfMain describes a finding that the report leaves out unless it is a main one.
+// onlyIfMain returns a description whose claims appear in the summary only if the finding is a main one.
 func onlyIfMain(claims ...Claim) description { return description{ifMain: claims} }
 
-// evenIfNotMain describes a finding that the summary names even if it is not a main one.
+// evenIfNotMain returns a description whose claims appear in the summary even if the finding is not a main one.
 func evenIfNotMain(claims ...Claim) description {
 	return description{ifMain: claims, ifNotMain: claims}
 }

@@ -133,8 +133,8 @@ func (w *reportWriter) explainStepDown(g *analysis.LeaderGap, leader string) []C
 	return claims
 }
 
-// explainHigherTerm names the member that raised its term while the leader was frozen, if that term had
-// no winner.
+// explainHigherTerm names the member that started a new term while the leader was frozen, unless that is the next
+// leader's term.
 func (w *reportWriter) explainHigherTerm(g *analysis.LeaderGap) []Claim {
 	for _, f := range analysis.FactsBetween(g.Before.Leader.Facts, g.From, g.From+analysis.StallMax) {
 		if f.Kind == fact.HeardHigherTerm && f.Term == g.Before.Term && (g.After == nil || g.After.Term != f.PeerTerm) {

@@ -20,7 +20,7 @@ const incidentsMax = 25
 // pendingIncident is an incident whose text has not been written yet.
 type pendingIncident struct {
 	at         record.Time
-	importance record.Time // the sort key: how long the incident harmed the cluster, plus a weight for its kind
+	importance record.Time // decides which incidents are kept: a duration, a weight for the kind, or their sum
 	explain    func() Incident
 }
 
@@ -78,7 +78,7 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 			add(at, record.Hour, func() Incident { return incident })
 		}
 	}
-	lastSnapshotLine := map[fact.Kind]map[*analysis.Member]*fact.Fact{fact.SnapshotSent: {}, fact.RestoredSnapshot: {}} // the last such line
+	lastSnapshotLine := map[fact.Kind]map[*analysis.Member]*fact.Fact{fact.SnapshotSent: {}, fact.RestoredSnapshot: {}} // by kind and receiver
 	for _, f := range w.Cluster.Facts {
 		if m := w.Cluster.SnapshotReceiver(f); m != nil {
 			// The leader logs one snapshot in two lines, and may try several times.
@@ -115,7 +115,7 @@ func absenceTitle(a *analysis.Absence) string {
 	return a.Member.Name + " stopped"
 }
 
-// absenceIncident explains the absence of a member that did not lead.
+// absenceIncident explains an absence that is not already part of a gap's incident.
 func (w *reportWriter) absenceIncident(a *analysis.Absence) Incident {
 	i := Incident{When: w.FormatTime(a.From, a.Disconnect != nil && a.Disconnect.Coarse), Title: absenceTitle(a)}
 	i.Claims = append(w.explainStop(a, a.Member.Name), w.explainReturn(a)...)
@@ -154,7 +154,8 @@ func (w *reportWriter) isolationIncident(l *analysis.LeaderlessPeriod, until rec
 	return i
 }
 
-// firstTimeout returns the first line about a connection of the member that timed out, or nil.
+// firstTimeout returns the first line between l.From and until in which a connection to or from l.Member timed out, or
+// nil.
 func (w *reportWriter) firstTimeout(l *analysis.LeaderlessPeriod, until record.Time) *fact.Fact {
 	return analysis.First(analysis.FactsBetween(w.Cluster.Facts, l.From, until), func(f *fact.Fact) bool {
 		return f.Fault == fact.FaultTimeout && f.Member != 0 && (f.Member == l.Member.ID || f.Peer == l.Member.ID)

@@ -28,7 +28,7 @@ func (w *reportWriter) describeLostLeader(g *analysis.LeaderGap) description {
 	return d
 }
 
-// totalLengthClause says how long some gaps lasted altogether, as far as the logs prove it.
+// totalLengthClause says how long the gaps lasted in total. It counts only the gaps whose length the logs prove.
 func (w *reportWriter) totalLengthClause(gaps []*analysis.LeaderGap) string {
 	total, bound := record.Time(0), ""
 	for _, g := range gaps {
@@ -46,7 +46,8 @@ func (w *reportWriter) totalLengthClause(gaps []*analysis.LeaderGap) string {
 	return fmt.Sprintf(" and had no working leader for a total of %s%s", bound, wording.FormatDuration(total))
 }
 
-// gapReasons say in few words why a leader was lost. They name the leader, or the member with the higher term.
+// gapReasons are short clauses that say why a leader was lost. %s is the leader or, for CauseHigherTerm, the member
+// with the higher term.
 var gapReasons = map[analysis.GapCause]string{
 	analysis.CauseStopped:     "%s stopped",
 	analysis.CauseNoQuorum:    "%s could not reach a quorum",

@@ -47,7 +47,7 @@ func (w *reportWriter) writeMembers() {
 	last, withoutLog := w.Cluster.Memberships[len(w.Cluster.Memberships)-1], w.Cluster.MembersWithoutLog()
 	for _, m := range w.Cluster.Members {
 		text := m.Name
-		if !w.Anonymous && w.Cluster.GroupRank == 0 { // A numbered member has its id in its name.
+		if !w.Anonymous && w.Cluster.GroupRank == 0 { // In other programs' Raft groups, the name contains the ID.
 			text += fmt.Sprintf(" (%x)", m.ID)
 		}
 		switch {
@@ -62,7 +62,7 @@ func (w *reportWriter) writeMembers() {
 		w.out.Members = append(w.out.Members, w.claim(nil, "%s", text))
 	}
 	lines, foreign, files := 0, 0, 0
-	hasFacts := map[string]bool{} // keyed by RotationGroup
+	hasFacts := map[string]bool{} // keyed by File.Rotation, which the rotated files of one log share
 	for _, f := range w.Cluster.Logs.Files {
 		hasFacts[f.Rotation] = hasFacts[f.Rotation] || f.Facts > 0
 	}

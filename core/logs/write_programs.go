@@ -13,7 +13,8 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// writeProgramNotes names a program other than etcd, and says what the report assumes and leaves out.
+// writeProgramNotes applies to programs other than etcd. It names the program, and says what the report assumes and
+// leaves out.
 func (w *reportWriter) writeProgramNotes() {
 	if w.IsEtcd() {
 		return

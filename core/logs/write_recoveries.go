@@ -32,7 +32,8 @@ func (w *reportWriter) describeForcedCluster(forced *analysis.ForcedCluster) des
 	return evenIfNotMain(claims...)
 }
 
-// describeLostMajority describes the absences before a new cluster was forced.
+// describeLostMajority describes the absences that cost the cluster its quorum before a member was started with
+// --force-new-cluster.
 func (w *reportWriter) describeLostMajority(absences analysis.LostMajority) description {
 	var gone []*analysis.Member
 	var proofs []*fact.Fact
@@ -42,7 +43,8 @@ func (w *reportWriter) describeLostMajority(absences analysis.LostMajority) desc
 	return onlyIfMain(w.claim(proofs, "The cluster lost quorum when it lost %s, so no write could succeed until a new cluster was forced.", wording.NamesOf(gone)))
 }
 
-// describeSplit describes servers that run as separate clusters. Only the report about the first of them has the details.
+// describeSplit describes servers that run as separate clusters. Each of these clusters gets a report, but only the
+// first report has the details.
 func (w *reportWriter) describeSplit(f *analysis.Finding, all analysis.Split) description {
 	strays, restored := all.Strays()
 	switch {
@@ -69,11 +71,12 @@ func (w *reportWriter) describeSplit(f *analysis.Finding, all analysis.Split) de
 	)
 }
 
-// describeRestoredApart describes members that were restored while the rest of their cluster went on.
+// describeRestoredApart describes members that were restored from a snapshot into separate clusters (the strays), while
+// the rest of the original cluster kept running.
 func (w *reportWriter) describeRestoredApart(f *analysis.Finding, strays []*analysis.Cluster, restored []*analysis.Member) description {
 	starts := analysis.Map(restored, func(m *analysis.Member) *fact.Fact { return analysis.First(m.Facts, (*fact.Fact).IsRestoredStart) })
 	who := wording.NamesOf(restored) + english.Choose(len(restored), " was", " were")
-	if w.Anonymous { // Each cluster numbers its members by itself.
+	if w.Anonymous { // Anonymous names such as S1 mean different members in each cluster.
 		who = "Part of the cluster was"
 	}
 	risk := "The restored data lacks the writes that the cluster accepted after the snapshot."
@@ -91,7 +94,8 @@ func serversOf(cluster *analysis.Cluster) string {
 	return wording.NamesOf(analysis.Filter(cluster.Members, func(m *analysis.Member) bool { return m.HasLog }))
 }
 
-// describeOrigin describes a cluster that comes from a restore, or has started without data in place of another.
+// describeOrigin describes a cluster that was restored from a snapshot, or whose members started without data and
+// replaced an earlier cluster.
 func (w *reportWriter) describeOrigin(f *analysis.Finding) description {
 	switch f.ID {
 	case analysis.IDRestored:
@@ -109,7 +113,8 @@ func (w *reportWriter) describeOrigin(f *analysis.Finding) description {
 	return evenIfNotMain(w.claim(f.Lines, "The members started without data%s, and bootstrapped a new cluster in place of the previous one.", w.Span(f.Lines)), risk)
 }
 
-// markReplaced makes the report about a cluster that no longer runs a matter of the past.
+// markReplaced handles a cluster that another has replaced. It says so at the top of the summary, and clears the
+// statuses, which no longer apply.
 func (w *reportWriter) markReplaced() {
 	if w.out.Replaced = w.Cluster.Successor != nil; !w.out.Replaced {
 		return

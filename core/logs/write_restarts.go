@@ -8,7 +8,7 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// describeFatalError describes the first error of a process that the table of causes lacks.
+// describeFatalError describes the first fatal error of a process, for an error that is not in the table of causes.
 func (w *reportWriter) describeFatalError(line *fact.Fact, l *analysis.Lifeline) (d description) {
 	name, lines := w.Subject(line), []*fact.Fact{line}
 	d.ifMain = []Claim{w.claim(lines, "%s exited with an error that this report cannot explain: %s.", name, w.Quote(line.Text))}
@@ -19,7 +19,7 @@ func (w *reportWriter) describeFatalError(line *fact.Fact, l *analysis.Lifeline)
 	return d
 }
 
-// describeRestartLoop describes a member that ends again and again.
+// describeRestartLoop describes a member whose process keeps exiting and restarting.
 func (w *reportWriter) describeRestartLoop(f *analysis.Finding, loop *analysis.RestartLoop) (d description) {
 	lines, first, last := f.Lines, loop.Processes[0], loop.Last()
 	name, frequency := w.Subject(lines[0]), wording.FormatOccurrences(len(lines))

@@ -6,7 +6,8 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// describeRollback describes members that came back empty or with older data, and what has become of the writes that they had.
+// describeRollback describes members that restarted with no data or outdated data, and says whether the writes that
+// they lost survive elsewhere.
 func describeRollback(w *reportWriter, f *analysis.Finding, r *analysis.Rollback) description {
 	var claims []Claim
 	newClaim := w.risk

@@ -19,8 +19,8 @@ import (
 // ErrNoElection is returned if the logs do not show who won a term.
 var ErrNoElection = errors.New("no successful election")
 
-// Script returns a script that reproduces an election of the logs with the real library: the same members
-// time out, vote and win in the same order. Term 0 selects the election that ended the longest period
+// Script returns a Glassraft script that replays the election for the given term in the simulator: the same members
+// time out, vote and win in the same order as in the logs. Term 0 selects the election that ended the longest period
 // without a leader. The script's comments give the time of each step in the logs.
 func (r *Reader) Script(term uint64, o Options) (string, error) {
 	var known []string
@@ -110,8 +110,8 @@ func writeScript(cluster *analysis.Cluster, g *analysis.LeaderGap, o Options) st
 	return p.String()
 }
 
-// scriptMembers returns the members that a script needs: those that the election is about, and as many
-// other voters as a simulated cluster can have.
+// scriptMembers returns the members to simulate: the new leader, the old leader, the member that deposed it, and as
+// many other voters as fit into a simulated cluster.
 func scriptMembers(cluster *analysis.Cluster, g *analysis.LeaderGap) []*analysis.Member {
 	needed := []*analysis.Member{g.After.Leader}
 	if g.Before != nil {
@@ -295,8 +295,8 @@ func (sw *scriptWriter) writeElection(g *analysis.LeaderGap) {
 	if t := sw.Cluster.WinningCandidacy(g.After); t != nil {
 		voters := t.Supporters()
 		slices.SortFunc(voters, func(a, b analysis.Vote) int { return cmp.Compare(sw.number(a.Voter), sw.number(b.Voter)) })
-		// A winner that has not heard of the disruptor's term wins no later than in that term, in which the
-		// disruptor has voted for itself.
+		// A winner that has not heard of the disruptor's high term wins in that term or an earlier one. The disruptor
+		// has already voted for itself in that term, so the script must not wait for its vote.
 		unaware := g.Cause == analysis.CauseHigherTerm && sw.term == isolatedTerm && g.After.Leader != g.Before.Leader
 		for _, v := range voters {
 			if unaware && v.Voter == g.Disruptor {
@@ -339,7 +339,8 @@ func (sw *scriptWriter) writeOldLeaderReturn(g *analysis.LeaderGap) bool {
 	return true
 }
 
-// writeSuggestion suggests a change that would have helped, unless the cluster has it already.
+// writeSuggestion ends the script with a change that would have prevented the gap, unless the real cluster already has
+// it.
 func (sw *scriptWriter) writeSuggestion(g *analysis.LeaderGap) {
 	more := len(sw.nodes) + 2
 	switch {

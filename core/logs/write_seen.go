@@ -15,10 +15,11 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// seenLogsMax limits the logs whose endings a report quotes.
+// seenLogsMax limits the number of logs whose last lines a report quotes.
 const seenLogsMax = 12
 
-// writeSeen says how each member last started and how each log ends. No rule about causes has a part in that.
+// writeSeen says how each member last started and how each log ends. These are plain observations that don't depend on
+// the findings.
 func (w *reportWriter) writeSeen() {
 	for _, m := range w.Cluster.Members {
 		if start := m.LastStart(); start != nil && !w.Cluster.Logs.Streams[start.Stream].Mixed {
@@ -32,7 +33,8 @@ func (w *reportWriter) writeSeen() {
 	})...)
 }
 
-// describeStart describes the last start of a member's raft. It says "last" only if no process and no fatal error follows.
+// describeStart describes the last time that a member started its Raft node. The sentence says "last started" only if
+// no later process or fatal error appears in the logs.
 func (w *reportWriter) describeStart(m *analysis.Member, start *fact.Fact) Claim {
 	state, when := fmt.Sprintf("was in term %d", start.Term), ""
 	if analysis.IsFirstStart(start) {
@@ -57,14 +59,15 @@ func (w *reportWriter) describeStart(m *analysis.Member, start *fact.Fact) Claim
 	return w.claim([]*fact.Fact{start}, "%s %s when it last started%s.", m.Name, state, when)
 }
 
-// logEnding is the ending of one writer's log, which may have been rotated into several files.
+// logEnding holds the last line and the last error of one writer's log. The log may have been rotated into several
+// files, so the two can be in different files.
 type logEnding struct {
 	record.Ending
 
-	lineFile, errorFile int
+	lineFile, errorFile int // indexes in Logs.Files
 }
 
-// endingsOf returns the endings of the logs in some files.
+// endingsOf returns the ending of each log in the files that isWanted accepts.
 func endingsOf(logs *reading.Logs, isWanted func(file int) bool) (all []logEnding) {
 	files := make([]int, len(logs.Files))
 	for file, position := range logs.FileOrder() {
@@ -87,7 +90,7 @@ func endingsOf(logs *reading.Logs, isWanted func(file int) bool) (all []logEndin
 	return all
 }
 
-// describeEndings quotes the last error and the last line of the logs in some files.
+// describeEndings quotes the last error and the last line of each log in the files that isWanted accepts.
 func describeEndings(v *wording.Voice, isWanted func(file int) bool) (claims []Claim) {
 	all := endingsOf(v.Cluster.Logs, isWanted)
 	for i, e := range all[:min(len(all), seenLogsMax)] {
@@ -113,7 +116,7 @@ func describeEndings(v *wording.Voice, isWanted func(file int) bool) (claims []C
 	return claims
 }
 
-// noRaftError returns ErrNoRaft, with the endings of the texts that have an error.
+// noRaftError returns ErrNoRaft, joined with the last error and the last line of each file that contains an error.
 func (r *Reader) noRaftError(o Options) error {
 	v, done := wording.NewVoice(&analysis.Cluster{Logs: &r.logs}, o.Anonymous)
 	defer done()

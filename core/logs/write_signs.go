@@ -15,7 +15,7 @@ import (
 	"glassraft/core/say"
 )
 
-// describeCause describes the finding for a row of the table of causes.
+// describeCause describes a finding that comes from a row in the table of causes.
 func (w *reportWriter) describeCause(f *analysis.Finding, known *analysis.KnownCause) (d description) {
 	d.ifMain = w.nameCause(f, known)
 	count := 0
@@ -45,13 +45,13 @@ func (w *reportWriter) describeCause(f *analysis.Finding, known *analysis.KnownC
 			d.incident.Claims = append(d.incident.Claims, w.listClusterIDs(f.Lines)...)
 		}
 	}
-	if f.ID == cause.EntriesDiscarded { // No other trouble may hide that writes can be lost.
+	if f.ID == cause.EntriesDiscarded { // Always warn of lost writes, even if other problems rank higher.
 		d.ifNotMain = d.ifMain
 	}
 	return d
 }
 
-// nameCause returns the sentence that names a known cause and what came of it.
+// nameCause returns the sentence that states a known cause and its consequences.
 func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause) []Claim {
 	verdict := w.claim(f.Lines, "%s", w.Placeholders(f.Lines)(f.Row.Clause(w.IsEtcd())))
 	verdict.Guess = f.Row.Guess
@@ -78,14 +78,14 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 	default:
 		verdict.Text += "; " + wording.NamesOf(blocked) + " could not win an election"
 	}
-	if f.Over && known.OwnRank < cause.Degraded && !w.Cluster.IsOld(f.Lines) { // Silence proves no end.
+	if f.Over && known.OwnRank < cause.Degraded && !w.Cluster.IsOld(f.Lines) { // A mere lack of further lines doesn't prove that it ended.
 		verdict.Text += ". This problem has since ended"
 	}
 	verdict.Text += "."
 	return []Claim{verdict}
 }
 
-// listClusterIDs returns a claim for each cluster ID in some lines, with the members that the lines assign to it.
+// listClusterIDs returns a claim for each cluster ID in lines, which lists the members that have that cluster ID.
 func (w *reportWriter) listClusterIDs(lines []*fact.Fact) (claims []Claim) {
 	members, proofs := map[fact.ID][]string{}, map[fact.ID][]*fact.Fact{}
 	for _, f := range lines {
@@ -104,7 +104,8 @@ func (w *reportWriter) listClusterIDs(lines []*fact.Fact) (claims []Claim) {
 	return claims
 }
 
-// commonEndpoints returns the members that are an end of every connection that some lines name.
+// commonEndpoints returns the members that take part in every connection that the lines mention, as the writer or as
+// the peer.
 func (w *reportWriter) commonEndpoints(lines []*fact.Fact) []*analysis.Member {
 	lines = analysis.Filter(lines, func(f *fact.Fact) bool { return f.Peer != 0 })
 	return analysis.Filter(w.Cluster.Members, func(m *analysis.Member) bool {
@@ -112,7 +113,7 @@ func (w *reportWriter) commonEndpoints(lines []*fact.Fact) []*analysis.Member {
 	})
 }
 
-// explainCauseEnd says what the logs show about the end of a known cause.
+// explainCauseEnd says what the logs show about whether and when the problem ended.
 func (w *reportWriter) explainCauseEnd(f *analysis.Finding, known *analysis.KnownCause) []Claim {
 	last := f.Lines[len(f.Lines)-1:]
 	at, since := w.FormatTime(w.Cluster.TimeOf(last[0]), true), wording.FormatDuration(w.Cluster.End-w.Cluster.TimeOf(last[0]))
@@ -140,7 +141,7 @@ func (w *reportWriter) explainCleared(f *fact.Fact) Claim {
 	return c
 }
 
-// summariseClearedAlarms tells of the alarms that were cleared, if no finding tells of their trouble.
+// summariseClearedAlarms mentions the alarms that were cleared, unless a finding already covers the same topic.
 func (w *reportWriter) summariseClearedAlarms() (claims []Claim) {
 	covered := map[cause.Topic]bool{}
 	for _, f := range w.Cluster.Findings {

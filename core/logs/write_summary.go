@@ -16,7 +16,8 @@ import (
 	"glassraft/core/say"
 )
 
-// writeSummary writes the verdict, the other main troubles, how the cluster is when the logs end, and what limits the report.
+// writeSummary writes the verdict, the other main problems, the cluster's state at the end of the logs, and the
+// report's limitations.
 func (w *reportWriter) writeSummary() {
 	add := func(claims ...Claim) {
 		for _, c := range claims {
@@ -70,10 +71,10 @@ func (w *reportWriter) writeSummary() {
 			add(w.claim(nil, "Names have been replaced. For example, [%s:108] means line 108 in the log of %[1]s.", w.Files[i]))
 		}
 	}
-	w.out.Summary[0].Status = recording.NoStatus // The verdict stands alone.
+	w.out.Summary[0].Status = recording.NoStatus // The verdict is never marked as good news or as a risk.
 }
 
-// risk returns a sentence about something that is still wrong when the logs end, or may be.
+// risk is like claim, but marks the sentence as a risk: something is, or may be, still wrong when the logs end.
 func (w *reportWriter) risk(proofs []*fact.Fact, format string, args ...any) Claim {
 	c := w.claim(proofs, format, args...)
 	c.Status = recording.Risk
@@ -86,7 +87,7 @@ func (w *reportWriter) summariseLeader() []Claim {
 	switch g := w.Cluster.OpenGap(); {
 	case g != nil && g.IsOneSided():
 		if slices.ContainsFunc(w.Cluster.Members, w.Cluster.IsStillCutOff) {
-			return nil // summariseRisks says so.
+			return nil // summariseRisks reports the member that is cut off.
 		}
 		return []Claim{w.risk(nil, "At the end of these logs, none of the members that wrote them knows of a leader.")}
 	case g != nil && w.Cluster.EndsLeaderless():
@@ -109,7 +110,8 @@ func (w *reportWriter) summariseLeader() []Claim {
 	return []Claim{c}
 }
 
-// describeNoLaterElection says up to when the logs show no election. A leader that freezes writes nothing, so the end of its own log matters.
+// describeNoLaterElection says that no further election appears before the logs end. If the leader's own log ends
+// earlier, it says so too, because a frozen leader logs nothing.
 func (w *reportWriter) describeNoLaterElection(leader *analysis.Member) string {
 	text := "No later election appears in " + w.ProgramName() + "'s logs, which end at " + w.FormatTime(w.Cluster.End, true)
 	if n := len(leader.Processes); n > 0 && leader.Processes[n-1].To < w.Cluster.End-w.Cluster.ElectionTimeout {
@@ -118,10 +120,10 @@ func (w *reportWriter) describeNoLaterElection(leader *analysis.Member) string {
 	return text
 }
 
-// summariseChanges tells of planned restarts, new members and the like, unless the cluster has greater troubles.
+// summariseChanges describes planned restarts and membership changes, unless the cluster has a more serious problem.
 func (w *reportWriter) summariseChanges() (claims []Claim) {
 	if len(w.Cluster.Findings) > 0 && w.Cluster.Findings[0].Rank < cause.Degraded {
-		if w.Cluster.Findings[0].Over { // A change may be what has ended it.
+		if w.Cluster.Findings[0].Over { // A membership change may be what solved the problem.
 			return w.summariseMembership()
 		}
 		return nil
@@ -156,7 +158,7 @@ func (w *reportWriter) summariseSnapshots() []Claim {
 	return []Claim{w.claim(proofs, "%s fell far enough behind to need a snapshot from the leader.", wording.NamesOf(behind))}
 }
 
-// summariseMembership tells of the changes of the membership.
+// summariseMembership describes the membership changes.
 func (w *reportWriter) summariseMembership() (claims []Claim) {
 	var changes []string
 	var proofs []*fact.Fact
@@ -177,7 +179,8 @@ func (w *reportWriter) summariseMembership() (claims []Claim) {
 	return claims
 }
 
-// summariseShutdown says that the logs end with planned stops, unless a finding tells of these.
+// summariseShutdown names the members that were shut down at the end of the logs. It skips members whose stop a finding
+// already explains.
 func (w *reportWriter) summariseShutdown() []Claim {
 	var stopped []*analysis.Member
 	var proofs []*fact.Fact
@@ -215,7 +218,8 @@ func (w *reportWriter) summariseRisks() (claims []Claim) {
 	return claims
 }
 
-// identifyMembers adds a sentence with the ids and addresses of the members that the top of the report can only call S1, S2 and so on.
+// identifyMembers adds a sentence with the IDs and addresses of the members whose names are unknown, if the summary or
+// the advice refers to them as S1, S2 and so on.
 func (w *reportWriter) identifyMembers() {
 	var parts []string
 	for _, m := range w.Cluster.Members {
@@ -261,7 +265,7 @@ func (w *reportWriter) explainClockOffset(m *analysis.Member) Claim {
 	return w.claim(nil, "%s. This report corrects for the difference.", text)
 }
 
-// summariseMixing says which files hide who wrote their lines, and what the report leaves out for that reason.
+// summariseMixing names the mixed files, and says what the report cannot tell because of them.
 func (w *reportWriter) summariseMixing() []Claim {
 	if !w.Cluster.IsMixed() {
 		return nil

@@ -51,7 +51,8 @@ func (w *reportWriter) writeUnexplained() {
 	}
 }
 
-// quoteTemplate quotes the message and the error of a template.
+// quoteTemplate quotes the message and the error of a template, which represents lines that differ only in details such
+// as numbers and addresses.
 func (w *reportWriter) quoteTemplate(t *reading.TemplateCount) string {
 	text := w.Quote(joinTemplateWords(t.Message))
 	if len(t.Cause) > 0 {
@@ -70,7 +71,7 @@ func (w *reportWriter) mentionUnexplained(add func(...Claim)) {
 		return
 	}
 	all := w.Cluster.Unexplained.Sorted()
-	crashed := slices.ContainsFunc(w.Cluster.Findings, func(f *analysis.Finding) bool { return f.Rank == cause.Fatal }) // which accounts for a stack trace
+	crashed := slices.ContainsFunc(w.Cluster.Findings, func(f *analysis.Finding) bool { return f.Rank == cause.Fatal }) // A crash explains a stack trace.
 	withLevel, withoutLevel := 0, w.Cluster.Unexplained.Dropped
 	for _, t := range all {
 		switch {
@@ -108,7 +109,7 @@ func (w *reportWriter) mentionUnexplained(add func(...Claim)) {
 	add(Claim{Text: text})
 }
 
-// isWorthQuoting reports whether the summary should quote the most important of the unexplained lines.
+// isWorthQuoting reports whether the summary should quote t, the most important of the unexplained messages.
 func (w *reportWriter) isWorthQuoting(t *reading.TemplateCount) bool {
 	isAllThereIs := len(w.out.Summary) == 0 && t.Severity != reading.SeverityTrace
 	return (t.Severity < reading.SeverityUnknown || isAllThereIs) && w.Sanitise(joinTemplateWords(slices.Concat(t.Message, t.Cause))) != wording.Redacted
