@@ -52,8 +52,8 @@ package logs
 //   - A fact (fact.Fact) is the parsed content of one log line, so the code often calls it a line. Its writer is the
 //     member or process that logged it. The proofs of a claim are the facts that it cites.
 //   - A known cause is a row in the table of causes. A sign is a line that matches such a row.
-//   - A finding is a problem that analysis has found. The summary and the advice are about the main findings, which
-//     are the few most important ones. A finding is over if the problem ended before the logs did.
+//   - A finding is a problem that analysis has found. The summary and the advice concentrate on the main findings,
+//     which are the few most important ones. A finding is over if the problem ended before the logs did.
 //   - The verdict is the first sentence of the summary.
 //   - A gap is a period in which the cluster had no working leader.
 //   - An absence is a period in which a member was down or unreachable.

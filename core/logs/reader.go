@@ -67,8 +67,8 @@ func (r *Reader) ReadAll(sources []Source) {
 }
 
 // MayBeLog reports whether a file is worth passing to Read, given its first 4 KiB. That is true for text, and for the
-// archive and compression formats that Read recognises, even if it can't unpack them. Use it to choose among the files
-// in a directory.
+// formats that Read can unpack. It is also true for those that Read only identifies in its error, such as xz, a binary
+// systemd journal or etcd's data files. Use it to choose among the files in a directory.
 func MayBeLog(head []byte) bool { return record.MayBeLog(head) }
 
 // listedReadErrorsMax is the maximum number of read errors that Missing lists. A folder may have many logs that the

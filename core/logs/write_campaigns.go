@@ -27,7 +27,7 @@ func (w *reportWriter) describeIgnoredCandidate(f *analysis.Finding) description
 	return onlyIfMain(w.claim(f.Lines, text, f.Members[0].Name, w.Span(f.Lines), w.Cluster.ByID[f.Lines[0].Member].Name))
 }
 
-// describeCampaign describes a member's repeated failure to win an election.
+// describeCampaign describes a member's failure to win an election, in one or more attempts.
 func (w *reportWriter) describeCampaign(c *analysis.Campaign) description {
 	name, proofs := c.Member.Name, []*fact.Fact{c.Attempts[0]}
 	for _, s := range c.Silences {
@@ -65,7 +65,7 @@ func (w *reportWriter) campaignIncident(c *analysis.Campaign) Incident {
 	return Incident{When: w.When(c.Attempts[0]), Title: c.Member.Name + " could not win an election", Claims: claims}
 }
 
-// silencePhrases say how a peer reacted to a candidate's vote requests.
+// silencePhrases say what became of a candidate's vote requests to a peer. Each phrase follows the peer's name.
 var silencePhrases = [...]string{
 	analysis.SilenceStopped:  "had stopped",
 	analysis.SilenceRefused:  "refused connections",

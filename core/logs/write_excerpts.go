@@ -50,7 +50,7 @@ func (w *reportWriter) describeExcerpt() Claim {
 // listedEventsMax limits the events that one sentence of the summary lists.
 const listedEventsMax = 4
 
-// missingParts returns the sentences for Report.Unknown that apply if the logs are too short to show a leader.
+// missingParts returns the sentences for Report.Unknown that apply if the logs show no leader.
 func (w *reportWriter) missingParts() (all []string) {
 	if len(w.Cluster.Leaderships) == 0 && w.Cluster.Current(func(f *analysis.Finding) bool { return f.ID == analysis.IDNoMajority }) == nil {
 		all = append(all, "Whether the cluster has a leader. None of the log lines names a leader.")

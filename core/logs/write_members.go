@@ -47,7 +47,8 @@ func (w *reportWriter) writeMembers() {
 	last, withoutLog := w.Cluster.Memberships[len(w.Cluster.Memberships)-1], w.Cluster.MembersWithoutLog()
 	for _, m := range w.Cluster.Members {
 		text := m.Name
-		if !w.Anonymous && w.Cluster.GroupRank == 0 { // In other programs' Raft groups, the name contains the ID.
+		// GroupRank is set for programs that number their members. There the name already contains the ID.
+		if !w.Anonymous && w.Cluster.GroupRank == 0 {
 			text += fmt.Sprintf(" (%x)", m.ID)
 		}
 		switch {

@@ -339,8 +339,8 @@ func (sw *scriptWriter) writeOldLeaderReturn(g *analysis.LeaderGap) bool {
 	return true
 }
 
-// writeSuggestion ends the script with a change that would have prevented the gap, unless the real cluster already has
-// it.
+// writeSuggestion ends the script with a caption that suggests a change that would have prevented the gap. It writes
+// nothing if it knows no such change, or if the real cluster already has it.
 func (sw *scriptWriter) writeSuggestion(g *analysis.LeaderGap) {
 	more := len(sw.nodes) + 2
 	switch {

@@ -22,7 +22,7 @@ type Recording struct {
 // Moment is one event on one node.
 type Moment struct {
 	At       core.Time // the time since the first moment
-	Clock    string    // the time of day as the logs show it, such as "16:06:15.340"
+	Clock    string    // the time in the logs, such as "16:06:15.340"; with the date if they cover several days
 	Sentence string
 	Lines    []Line
 	Mark     history.Mark // what the timeline shows for the event; Mark.Node is the node where it happened

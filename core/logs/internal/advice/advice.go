@@ -81,7 +81,7 @@ func isUrgent(f *analysis.Finding) bool {
 	return !f.Over && f.Rank <= cause.NoMajority && (f.ID != analysis.IDNoMajority || len(f.Members) > 0)
 }
 
-// addRemedies adds the remedy for each main finding that fits accepts, as long as there is room.
+// addRemedies adds the remedy for each main finding f for which fits(f) is true, as long as there is room.
 func (w *adviser) addRemedies(fits func(*analysis.Finding) bool) {
 	for _, f := range w.Cluster.Findings {
 		if f.Main && fits(f) {

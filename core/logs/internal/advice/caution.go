@@ -19,7 +19,8 @@ const compareMembers = " Once writes pause, `etcdctl endpoint hashkv -w json --c
 //
 // If a member started without data, addCaution also adds a step that asks whether this was intended. That step goes
 // before any step that starts a member, because the member being started may hold the only copy of the lost writes, and
-// the leader could overwrite it. A one-member cluster has no such copy, so there the remedy stays first.
+// the leader could overwrite it. This doesn't apply to a one-member cluster, which has no such copy, or to a Replace
+// repair while no intact member is down. There the question comes last, and may be left out if the advice is long.
 func (w *adviser) addCaution() {
 	kept := analysis.Filter(w.members(), func(m *analysis.Member) bool { return !isLost(m, w.plan.lost) })
 	empty := analysis.Filter(kept, w.hasStartedEmpty)

@@ -73,7 +73,7 @@ func labelsOf(servers []server) string {
 }
 
 // etcdctl returns "etcdctl", with an --endpoints flag for those members whose client URLs are known. reachesAll reports
-// whether the flag covers all the given members.
+// whether the flag covers all the given members. The flag is left out if the report is anonymous or a file is mixed.
 func (w *adviser) etcdctl(members ...*analysis.Member) (command string, reachesAll bool) {
 	var urls []string
 	for _, m := range members {

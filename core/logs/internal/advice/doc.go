@@ -18,7 +18,8 @@
 //   - A remedy is a list of harmless steps for one finding. A repair is a procedure that can destroy data.
 //   - The gate is the function decide. It returns the plan, which says which repair is allowed, if any.
 //   - A server is an etcd instance with its data directory. Unlike a member, it may have no known ID.
-//   - A lost server can't rejoin the cluster with its current data. The remaining members are intact.
+//   - A lost server can't rejoin the cluster with its current data. The remaining members are called intact,
+//     although the logs cannot prove that their data is.
 //   - Recovery is the manual procedure in docs/recovery.md, in which the reader chooses whose data to keep.
 //   - A forced cluster results from starting a member with --force-new-cluster, which drops all other members.
 //   - A distribution is a product that sets up etcd, such as k3s. Most of them also manage it (see isManaged).

@@ -75,9 +75,9 @@ func showsDivergedData(cluster *analysis.Cluster, f *analysis.Finding) bool {
 	return f.ID == analysis.IDPartlyRestored || f.ID == analysis.IDNewCluster
 }
 
-// hasForcedOutMajority reports whether --force-new-cluster has dropped a majority that may have newer writes. Either
-// that majority is still running, or it continued without the forced member, and the membership hasn't changed since
-// the forced start.
+// hasForcedOutMajority reports whether --force-new-cluster has dropped a majority that may have newer writes. That is
+// the case if the majority is still running. It is also the case if the majority had continued without the forced
+// member, unless the membership has changed since the forced start.
 func hasForcedOutMajority(cluster *analysis.Cluster) bool {
 	return slices.ContainsFunc(cluster.Findings, func(f *analysis.Finding) bool {
 		forced, is := f.Details.(*analysis.ForcedCluster)
@@ -107,8 +107,8 @@ func planFor(cluster *analysis.Cluster, f *analysis.Finding) plan {
 // alarmAgeMax is how close to the end of the logs a rejected write must be to show that the alarm is still active.
 const alarmAgeMax = 10 * record.Minute
 
-// planCompaction allows compacting a full database, unless the cluster lacks a majority or none of the finding's lines
-// is both recent and from this cluster.
+// planCompaction allows compacting a full database, unless the cluster lacks a majority. If any member is known, it
+// also requires one of the finding's lines to be both recent and from this cluster.
 func planCompaction(cluster *analysis.Cluster, f *analysis.Finding) plan {
 	isOwn := func(line *fact.Fact) bool {
 		isRecent := line.At == 0 || (cluster.TimeOf(line)-cluster.End).Abs() < alarmAgeMax
@@ -128,7 +128,8 @@ func planLostData(cluster *analysis.Cluster, lost []analysis.Casualty) plan {
 	switch {
 	case othersLead(cluster, lost):
 		p.repair = Replace
-	case leavesNoMajority(cluster, lostBeforeLastElection(cluster, lost)): // A leader was elected later, so some of the lost servers must be back.
+	// The last election needed a majority, which was impossible without these servers. So some of them must be back.
+	case leavesNoMajority(cluster, lostBeforeLastElection(cluster, lost)):
 		return plan{}
 	case leavesNoMajority(cluster, lost):
 		p.needsRecovery = true

@@ -26,7 +26,7 @@ func (w *adviser) recoveryProcedure() string {
 }
 
 // recoverySteps returns the steps for a cluster in which any data directory may hold the only copy of a write. They
-// leave it to the reader to choose which data to keep.
+// replace all remedies and repairs, and leave it to the reader to choose which data to keep.
 func (w *adviser) recoverySteps() []Step {
 	servers, states := w.surveyData()
 	copying := Step{Text: "Copy every data directory. Stop all members first, gracefully rather than with `kill -9`. Check that each volume is mounted."}

@@ -160,7 +160,8 @@ const (
 
 // Topic groups rows that are often aspects of the same problem, such as the errors at both ends of a failed TLS
 // handshake. If several of them match, a report presents the first in the table as the problem, and the others as its
-// symptoms. Rows with Topic 0 are not grouped.
+// symptoms, unless they have a more serious rank or show another member's fatal error. Rows with Topic 0 are not
+// grouped.
 type Topic uint8
 
 const (

@@ -44,7 +44,7 @@ func (v *Voice) LineOf(f *fact.Fact) recording.Line {
 }
 
 // LineAt converts a position to the file name and line number that a report cites, and adds the file to Cited. The
-// number can differ from p.Line, because the reader may reorder lines, as in a log with the newest line first.
+// number can differ from p.Line, because lines may be read in another order, as in a log with the newest line first.
 func (v *Voice) LineAt(p reading.Position) recording.Line {
 	v.Cited[p.File] = true
 	return recording.Line{File: v.Files[p.File], Number: v.Cluster.Logs.Files[p.File].Numbering.InFile(p.Line)}
