@@ -18,12 +18,12 @@ type Absence struct {
 	EndedEarlier bool // no log covers the return, so the member came back at some time before to
 	seenBreak    bool // a peer logged the moment at which its connection broke
 
-	Exit       *fact.Fact // the member's own line about its end; nil if it has none
-	Last       *fact.Fact // the last fact in the member's own log; nil if that log does not cover the stop
-	Disconnect *fact.Fact // the first line in which a peer reports a broken connection to the member
-	Fault      *fact.Fact // the line that best shows the kind of failure
-	lastSign   *fact.Fact // the last line in which a peer misses the member
-	Contact    *fact.Fact // the line in which a peer hears from the member again
+	Exit           *fact.Fact // the member's own line about its end; nil if it has none
+	Last           *fact.Fact // the last fact in the member's own log; nil if that log does not cover the stop
+	Disconnect     *fact.Fact // the first line in which a peer reports a broken connection to the member
+	Fault          *fact.Fact // the line that best shows the kind of failure
+	lastLossReport *fact.Fact // the last line in which a peer misses the member
+	Contact        *fact.Fact // the line in which a peer hears from the member again
 }
 
 // ending is how an absence came about.
@@ -78,8 +78,8 @@ func (a *Absence) provenEnd() record.Time {
 	switch {
 	case !a.EndedEarlier:
 		return a.To
-	case a.lastSign != nil:
-		return max(a.From, a.lastSign.At)
+	case a.lastLossReport != nil:
+		return max(a.From, a.lastLossReport.At)
 	}
 	return a.From
 }
@@ -158,7 +158,7 @@ func (an *Cluster) IsPlanned(a *Absence) bool {
 	case a.Returned && a.Ending == EndSignal:
 		return true
 	case a.Returned && a.IsGraceful(): // Only its peers' logs can show a restart loop then.
-		return !isRepeated(an, a)
+		return !isInRestartLoop(an, a)
 	case slices.Contains(an.Shutdown, a):
 		return true
 	}

@@ -16,7 +16,7 @@ import (
 func collectPeerReports(an *Cluster) {
 	stopping, removed := map[fact.ID]bool{}, removalTimes(an)
 	for _, f := range an.Facts {
-		if at, is := removed[f.Member]; is && isLoss(f) && f.At > at-an.ElectionTimeout {
+		if at, is := removed[f.Member]; is && isConnectionLoss(f) && f.At > at-an.ElectionTimeout {
 			continue
 		}
 		switch f.Kind {
@@ -25,7 +25,7 @@ func collectPeerReports(an *Cluster) {
 		case fact.Launched, fact.Started:
 			stopping[f.Member] = false
 		}
-		aboutConnection := f.Member != f.Peer && (isLoss(f) || isContact(f))
+		aboutConnection := f.Member != f.Peer && (isConnectionLoss(f) || isContact(f))
 		if m := an.ByID[f.Peer]; m != nil && aboutConnection && !stopping[f.Member] {
 			m.peerReports = append(m.peerReports, f)
 		}
@@ -44,8 +44,8 @@ func removalTimes(an *Cluster) map[fact.ID]record.Time {
 	return times
 }
 
-// isLoss reports whether a fact may mean that its peer is down or cut off.
-func isLoss(f *fact.Fact) bool {
+// isConnectionLoss reports whether a fact may mean that its peer is down or cut off.
+func isConnectionLoss(f *fact.Fact) bool {
 	switch f.Fault {
 	case fact.FaultSetup, fact.FaultCancelled, fact.FaultUnknown, fact.FaultOther:
 		return false
@@ -80,7 +80,7 @@ func isLostToAllPeers(an *Cluster, a *Absence) bool {
 			if f.Peer == 0 || f.Peer == m.ID {
 				continue
 			}
-			if isLoss(f) {
+			if isConnectionLoss(f) {
 				reportsLoss = reportsLoss || f.Peer == a.Member.ID
 				others[f.Peer] = true
 			}
@@ -138,7 +138,7 @@ func isUninterrupted(an *Cluster, p, next reading.Process) bool {
 // noteCrash notes that a process ended without a word. A program with its own server may have announced its end in words that this
 // package does not know.
 func (a *Absence) noteCrash() {
-	if !a.Member.ownServer {
+	if !a.Member.nonEtcdServer {
 		a.Ending = EndSudden
 	}
 }
@@ -151,7 +151,7 @@ func findAbsencesAfterLog(an *Cluster, m *Member) {
 	}
 	a := absenceAfter(an, m, p, an.End)
 	if a.Exit == nil {
-		if m.hasMoved = isDialledElsewhere(an, m, p); !m.hasMoved {
+		if m.hasMoved = isDialledAtOldURL(an, m, p); !m.hasMoved {
 			findAbsencesFromPeers(an, m, p.To-clockNoise, an.End+1)
 		}
 		return
@@ -163,9 +163,9 @@ func findAbsencesAfterLog(an *Cluster, m *Member) {
 	}
 }
 
-// isDialledElsewhere reports whether a process calls its peers, while they are refused at an address that it doesn't advertise. The
+// isDialledAtOldURL reports whether a process calls its peers, while they are refused at an address that it doesn't advertise. The
 // flag alone proves nothing, because etcd ignores it after the first start. If the process had stopped, its streams would have broken.
-func isDialledElsewhere(an *Cluster, m *Member, p reading.Process) bool {
+func isDialledAtOldURL(an *Cluster, m *Member, p reading.Process) bool {
 	isAdvertised := func(address string) bool { return strings.Contains(p.Settings.PeerURLs+",", "//"+address+",") }
 	reports := FactsBetween(m.peerReports, p.From, an.End)
 	contact := slices.IndexFunc(reports, isContact)
@@ -218,29 +218,29 @@ func absenceAfter(an *Cluster, m *Member, p reading.Process, to record.Time) *Ab
 		return a
 	}
 	reports := FactsBetween(m.peerReports, p.To-clockNoise, a.To) // the process was still running until its last line
-	if i := slices.IndexFunc(reports, isLoss); i >= 0 {
+	if i := slices.IndexFunc(reports, isConnectionLoss); i >= 0 {
 		if a.Disconnect = reports[i]; a.Exit == nil {
 			a.From = max(a.From, reports[i].At)
 		}
-		a.judgeBy(reports[i:], an.ElectionTimeout)
+		a.inferEnding(reports[i:], an.ElectionTimeout)
 	}
 	return a
 }
 
-// judgeBy finds out from the peers' reports about an absence, which begin with a.Disconnect, how the member failed.
-func (a *Absence) judgeBy(reports []*fact.Fact, electionTimeout record.Time) {
+// inferEnding finds out from the peers' reports about an absence, which begin with a.Disconnect, how the member failed.
+func (a *Absence) inferEnding(reports []*fact.Fact, electionTimeout record.Time) {
 	var early []fact.Fault // how the connections broke at the beginning
 	for _, f := range reports {
-		if !isLoss(f) {
+		if !isConnectionLoss(f) {
 			break
 		}
 		if f.Fault == fact.FaultEnded && a.Fault == nil && a.Disconnect.Fault == fact.FaultTimeout {
 			continue // After a silence, this shows a process that runs and drops an old connection.
 		}
-		if a.lastSign = f; provesStop(f) > provesStop(a.Fault) {
+		if a.lastLossReport = f; stopEvidenceStrength(f) > stopEvidenceStrength(a.Fault) {
 			a.Fault = f
 		}
-		if provesStop(f) > 0 && f.IsBreak() && f.At < a.From+electionTimeout {
+		if stopEvidenceStrength(f) > 0 && f.IsBreak() && f.At < a.From+electionTimeout {
 			early = append(early, f.Fault)
 		}
 	}
@@ -254,8 +254,8 @@ func (a *Absence) judgeBy(reports []*fact.Fact, electionTimeout record.Time) {
 	}
 }
 
-// provesStop rates how well a line about a connection, which may be nil, shows that the process at the other end has stopped.
-func provesStop(f *fact.Fact) int {
+// stopEvidenceStrength rates how well a line about a connection, which may be nil, shows that the process at the other end has stopped.
+func stopEvidenceStrength(f *fact.Fact) int {
 	switch {
 	case f == nil:
 		return 0
@@ -273,7 +273,7 @@ const reconnectMax = 200 * record.Millisecond
 // findAbsencesFromPeers finds a member's absences in a period that its own log does not cover.
 func findAbsencesFromPeers(an *Cluster, m *Member, from, to record.Time) {
 	for reports := FactsBetween(m.peerReports, from, to-1); len(reports) > 0; {
-		if !isLoss(reports[0]) {
+		if !isConnectionLoss(reports[0]) {
 			reports = reports[1:]
 			continue
 		}
@@ -285,7 +285,7 @@ func findAbsencesFromPeers(an *Cluster, m *Member, from, to record.Time) {
 		if i := slices.IndexFunc(reports, isContact); i >= 0 {
 			n, a.To, a.Returned, a.Contact, a.EndedEarlier = i, reports[i].At, true, reports[i], !showsReturn(an, reports[i], first.At)
 		}
-		a.judgeBy(reports[:n], an.ElectionTimeout)
+		a.inferEnding(reports[:n], an.ElectionTimeout)
 		switch unseen := !first.IsBreak() && !ranBefore(an, m, first.At); {
 		case unseen && a.Fault == nil:
 			a.Ending = EndNeverReached
@@ -334,7 +334,7 @@ func showsReturn(an *Cluster, contact *fact.Fact, since record.Time) bool {
 	if contact.Kind == fact.Connected && !slices.ContainsFunc(FactsBetween(m.Facts, at-record.Second, at+record.Second), func(f *fact.Fact) bool { return f.Kind == fact.PeerActive }) {
 		return false // etcd 3.4 logs connections as warnings, and the rest has been filtered out
 	}
-	p := m.processUntil(at)
+	p := m.processAtOrAfter(at)
 	return p != nil && (p.From <= since+an.ElectionTimeout || p.From < at-startupMax)
 }
 

@@ -14,8 +14,8 @@ type Addition struct {
 	Repaired *Leadership
 }
 
-// findCostlyAddition finds the last addition of a voter that cost the majority.
-func findCostlyAddition(an *Cluster) {
+// findQuorumBreakingAddition finds the last addition of a voter that cost the majority.
+func findQuorumBreakingAddition(an *Cluster) {
 	replayed := replayedChanges(an.Facts)
 	heard := map[fact.ID]bool{}
 	var added *fact.Fact

@@ -33,7 +33,7 @@ func findCampaigns(an *Cluster) {
 		for _, c := range campaignsOf(an, m) {
 			switch {
 			case !c.Ended:
-				if isInVain(an, c, failed[m.ID]) && !isDuringShutdown(an, c.From) {
+				if isFailing(an, c, failed[m.ID]) && !isDuringShutdown(an, c.From) {
 					an.Campaigns = append(an.Campaigns, c)
 				}
 			case c.To-c.From > startDelayMax && len(c.Attempts) > 2 && (longest == nil || c.To-c.From > longest.To-longest.From):
@@ -49,8 +49,8 @@ func findCampaigns(an *Cluster) {
 	}
 }
 
-// isInVain reports whether a campaign that has not ended is more than an ordinary election, which the log cuts short.
-func isInVain(an *Cluster, c *Campaign, failed []*fact.Fact) bool {
+// isFailing reports whether a campaign that has not ended is more than an ordinary election, which the log cuts short.
+func isFailing(an *Cluster, c *Campaign, failed []*fact.Fact) bool {
 	if len(an.Leaderships) > 0 {
 		return len(c.Attempts) > 2
 	}
@@ -118,7 +118,7 @@ func silences(an *Cluster, c *Campaign, failed []*fact.Fact) (all []Silence) {
 		peers = slices.Clone(an.MembershipAt(c.To).Voters)
 	}
 	for _, f := range failed {
-		if at, best := an.TimeOf(f), failures[f.Peer]; at >= from && at <= to && (best == nil || tells(f) >= tells(best)) {
+		if at, best := an.TimeOf(f), failures[f.Peer]; at >= from && at <= to && (best == nil || detailLevel(f) >= detailLevel(best)) {
 			if failures[f.Peer] = f; len(c.Asked) == 0 && !slices.Contains(peers, f.Peer) {
 				peers = append(peers, f.Peer)
 			}
@@ -140,8 +140,8 @@ func silences(an *Cluster, c *Campaign, failed []*fact.Fact) (all []Silence) {
 	return all
 }
 
-// tells rates how much a line says about the reason why a connection failed.
-func tells(f *fact.Fact) int {
+// detailLevel rates how much a line says about the reason why a connection failed.
+func detailLevel(f *fact.Fact) int {
 	switch {
 	case namesObstacle(f):
 		return 3

@@ -27,7 +27,7 @@ func (an *Cluster) Casualties() (all []Casualty) {
 			n--
 		}
 		last := &l.processes[n-1]
-		if l.mixed || last.Cause == nil || !isStillDown(an, last) || !isOwnProcess(an, last) {
+		if l.mixed || last.Cause == nil || !isStillDown(an, last) || !belongsToCluster(an, last) {
 			continue
 		}
 		c := Casualty{Member: an.WriterOf(last.Cause), Name: last.Name, Line: last.Cause, Settings: last.Settings}
@@ -43,30 +43,30 @@ func (an *Cluster) Casualties() (all []Casualty) {
 	return all
 }
 
-// isOwnProcess reports whether the logs show that a failed process was one of this cluster's. A name or a file proves little, because
+// belongsToCluster reports whether the logs show that a failed process was one of this cluster's. A name or a file proves little, because
 // other clusters often have the same.
-func isOwnProcess(an *Cluster, p *reading.Process) bool {
+func belongsToCluster(an *Cluster, p *reading.Process) bool {
 	m := an.WriterOf(p.Cause)
 	switch {
-	case namesItself(p) || len(an.Members) == 0:
+	case hasLoggedOwnID(p) || len(an.Members) == 0:
 		return true
 	case m == nil && an.LacksMajority(): // That rules out every repair that could hit the wrong server.
 		return len(an.MembersWithoutLog()) > 0
 	case m == nil:
-		return slices.ContainsFunc(an.MissingMembers(), func(m *Member) bool { return !m.HasLog && isMissedDuring(m, p) })
+		return slices.ContainsFunc(an.MissingMembers(), func(m *Member) bool { return !m.HasLog && isReportedDownDuring(m, p) })
 	}
 	known := lastProcessWithID(m, p.From)
 	if known != nil && (differ(known.Settings.PeerURLs, p.Settings.PeerURLs) || differ(known.Settings.ClientURLs, p.Settings.ClientURLs)) {
 		return false
 	}
 	isAtSameAddress := known != nil && hasSameAddress(known, p) && !p.FailsAfterSilence
-	return isAtSameAddress || isMissedDuring(m, p)
+	return isAtSameAddress || isReportedDownDuring(m, p)
 }
 
 // lastProcessWithID returns a member's last process before a time that has logged its id, or nil.
 func lastProcessWithID(m *Member, before record.Time) *reading.Process {
 	for i := len(m.Processes) - 1; i >= 0; i-- {
-		if p := &m.Processes[i]; p.From < before && namesItself(p) {
+		if p := &m.Processes[i]; p.From < before && hasLoggedOwnID(p) {
 			return p
 		}
 	}
@@ -80,9 +80,9 @@ func hasSameAddress(a, b *reading.Process) bool {
 	return a.Name == b.Name && x.DataDir == y.DataDir && sharesURLs
 }
 
-// namesItself reports whether a process has logged its id. Without the lines of a start, a failed one can look like the end of the
+// hasLoggedOwnID reports whether a process has logged its id. Without the lines of a start, a failed one can look like the end of the
 // process before it.
-func namesItself(p *reading.Process) bool {
+func hasLoggedOwnID(p *reading.Process) bool {
 	if p.Cause != nil && (p.Cause.Cause().AtStart || p.Cause.Cause().ProvesPeer) && !hasJustStarted(p) {
 		return false
 	}
@@ -91,10 +91,10 @@ func namesItself(p *reading.Process) bool {
 
 func hasJustStarted(p *reading.Process) bool { return p.HasStart && p.To-p.From < reading.SilenceMax }
 
-// isMissedDuring reports whether the last word of a member's peers is that they miss it, at about the time of a process.
-func isMissedDuring(m *Member, p *reading.Process) bool {
+// isReportedDownDuring reports whether the last word of a member's peers is that they miss it, at about the time of a process.
+func isReportedDownDuring(m *Member, p *reading.Process) bool {
 	n := len(m.peerReports)
-	return n > 0 && isLoss(m.peerReports[n-1]) && (m.peerReports[n-1].At-p.To).Abs() < reading.SilenceMax
+	return n > 0 && isConnectionLoss(m.peerReports[n-1]) && (m.peerReports[n-1].At-p.To).Abs() < reading.SilenceMax
 }
 
 // isStillDown reports whether no line shows that a server has run, or has been replaced, since a process of it failed.

@@ -68,7 +68,7 @@ type Cluster struct {
 func inferEvents(an *Cluster, orphans []*fact.Fact) {
 	dropDuplicates(an)
 	nameMembers(an, orphans)
-	adoptProgram(an)
+	applyProgramDefaults(an)
 	alignClocks(an)
 	findElections(an)
 	findLeaderships(an)
@@ -76,7 +76,7 @@ func inferEvents(an *Cluster, orphans []*fact.Fact) {
 	if an.HidesStops { // The other steps would take a planned stop for a failure, or blame the wrong member.
 		joinProcesses(an)
 		findQuorumMargins(an)
-		findLateStarts(an)
+		markUncertainElectionTimes(an)
 		findOutages(an)
 		return
 	}
@@ -84,13 +84,13 @@ func inferEvents(an *Cluster, orphans []*fact.Fact) {
 	findAbsences(an)
 	findQuorumMargins(an)
 	findLeaderlessPeriods(an)
-	findLateStarts(an)
+	markUncertainElectionTimes(an)
 	findGaps(an)
 	findShutdown(an)
 	an.Final = findFinalLeadership(an)
 	findOutages(an)
 	findCampaigns(an)
-	findCostlyAddition(an)
+	findQuorumBreakingAddition(an)
 }
 
 // isReportable reports whether there is anything to report. A member's name in another program's log is not enough.

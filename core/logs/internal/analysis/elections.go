@@ -139,14 +139,14 @@ func findLeaderships(an *Cluster) {
 			add(&Leadership{Term: old[f.Member], Leader: ensureMember(an, lost), From: an.Start, Began: f, PredatesLogs: true})
 		}
 	}
-	placeEarlierLeaders(an)
+	correctEarlierLeaders(an)
 	slices.SortStableFunc(an.Leaderships, func(a, b *Leadership) int { return cmp.Compare(a.Term, b.Term) })
 	findStepDowns(an)
 }
 
-// placeEarlierLeaders corrects the leaderships that are known only from their loss. Such a leader may be found again in the same
+// correctEarlierLeaders corrects the leaderships that are known only from their loss. Such a leader may be found again in the same
 // term, and another member's log may go back to before it.
-func placeEarlierLeaders(an *Cluster) {
+func correctEarlierLeaders(an *Cluster) {
 	all := slices.Clone(an.Leaderships)
 	for _, r := range all {
 		if !r.PredatesLogs {
@@ -183,16 +183,16 @@ func findStepDowns(an *Cluster) {
 		}
 	}
 	for _, m := range an.Members {
-		coming := others[m]
-		slices.SortStableFunc(coming, func(a, b *Leadership) int { return cmp.Compare(a.From, b.From) })
+		upcoming := others[m]
+		slices.SortStableFunc(upcoming, func(a, b *Leadership) int { return cmp.Compare(a.From, b.From) })
 		var open []*Leadership // the leaderships that have begun but not ended, sorted by term
 		begin := func(r *Leadership) {
 			i, _ := slices.BinarySearchFunc(open, r, func(a, b *Leadership) int { return cmp.Compare(a.Term, b.Term) })
 			open = slices.Insert(open, i, r)
 		}
 		for _, f := range m.Facts {
-			for ; len(coming) > 0 && coming[0].From <= f.At; coming = coming[1:] {
-				begin(coming[0])
+			for ; len(upcoming) > 0 && upcoming[0].From <= f.At; upcoming = upcoming[1:] {
+				begin(upcoming[0])
 			}
 			for ; len(open) > 0 && endsTerm(f, open[0].Term); open = open[1:] {
 				open[0].Ended = f
@@ -209,8 +209,8 @@ func endsTerm(f *fact.Fact, term uint64) bool {
 	return f.Kind == fact.BecameFollower && f.Term >= term || f.Kind == fact.BecameCandidate && f.Term > term
 }
 
-// findLateStarts finds the leaderships that are known only from a member that was not in touch during the election.
-func findLateStarts(an *Cluster) {
+// markUncertainElectionTimes finds the leaderships that are known only from a member that was not in touch during the election.
+func markUncertainElectionTimes(an *Cluster) {
 	inTouch := map[*fact.Fact]bool{}
 	for _, l := range an.Leaderless {
 		inTouch[l.FoundLine] = !l.wasIsolated(an.ElectionTimeout) && l.LostLine.Peer != l.Member.ID

@@ -15,7 +15,7 @@ const shutdownSpanMax = record.Minute
 // majority and its leader, and that is no trouble.
 func findShutdown(an *Cluster) {
 	recent := an.AbsencesStartingIn(an.End-shutdownSpanMax, an.End)
-	stops := Filter(recent, func(a *Absence) bool { return !a.Returned && a.IsGraceful() && !isRepeated(an, a) })
+	stops := Filter(recent, func(a *Absence) bool { return !a.Returned && a.IsGraceful() && !isInRestartLoop(an, a) })
 	if len(stops) == 0 || slices.ContainsFunc(an.Members, func(m *Member) bool {
 		return m.HasLog && !an.WasRemoved(m) && !slices.ContainsFunc(stops, func(a *Absence) bool { return a.Member == m && a.Ending == EndSignal })
 	}) {
@@ -30,8 +30,8 @@ func findShutdown(an *Cluster) {
 	}
 }
 
-// isRepeated reports whether an absence is a member's third within a few minutes, which no maintenance needs.
-func isRepeated(an *Cluster, a *Absence) bool {
+// isInRestartLoop reports whether an absence is a member's third within a few minutes, which no maintenance needs.
+func isInRestartLoop(an *Cluster, a *Absence) bool {
 	n := 0
 	for _, o := range slices.Backward(an.AbsencesStartingIn(a.From-loopPauseMax, a.From)) {
 		if o.Member != a.Member {
@@ -58,10 +58,10 @@ func findFinalLeadership(an *Cluster) *Leadership {
 	for _, f := range FactsBetween(an.Facts, r.From, an.End) {
 		// Members that hear a leader don't answer a candidate, and with pre-vote nobody raises its term without their answers.
 		isOfLaterTerm := r.Term > 0 && f.Term > r.Term && f.Kind != fact.Started
-		if isOfLaterTerm && (an.PreVote || isAnswer(f)) {
+		if isOfLaterTerm && (an.PreVote || isVoteResponse(f)) {
 			return nil
 		}
-		if standsAgain(r, f) {
+		if campaignsAgain(r, f) {
 			return nil // It has stepped down, in lines that are missing.
 		}
 		if f.Kind == fact.LateHeartbeat && f.Member == r.Leader.ID && f.Took > an.longestTimeout() && f.At > an.End-an.ElectionTimeout {
@@ -74,9 +74,9 @@ func findFinalLeadership(an *Cluster) *Leadership {
 	return r
 }
 
-// standsAgain reports whether a fact shows a leader standing for election after its own term began. Its old requests, which can arrive
+// campaignsAgain reports whether a fact shows a leader standing for election after its own term began. Its old requests, which can arrive
 // late, have no entry of that term.
-func standsAgain(r *Leadership, f *fact.Fact) bool {
+func campaignsAgain(r *Leadership, f *fact.Fact) bool {
 	switch f.Kind {
 	case fact.StartedElection, fact.BecamePreCandidate:
 		return r.Term > 0 && f.Member == r.Leader.ID && f.Term >= r.Term
@@ -86,8 +86,8 @@ func standsAgain(r *Leadership, f *fact.Fact) bool {
 	return false
 }
 
-// isAnswer reports whether a fact shows that one member answered another's request for a vote.
-func isAnswer(f *fact.Fact) bool {
+// isVoteResponse reports whether a fact shows that one member answered another's request for a vote.
+func isVoteResponse(f *fact.Fact) bool {
 	return f.Peer != f.Member && f.IsAny(fact.Voted, fact.RefusedVote, fact.GotVote, fact.GotRefusal)
 }
 
@@ -134,17 +134,17 @@ func (an *Cluster) EndsWithError(m *Member) bool {
 	return slices.ContainsFunc(an.Logs.Files[s.File].Endings, func(e record.Ending) bool { return e.Writer == s.Writer && e.IsError() })
 }
 
-// view is what a member knows about the leader.
-type view uint8
+// leaderView is what a member knows about the leader.
+type leaderView uint8
 
 const (
-	viewUnknown view = iota
+	viewUnknown leaderView = iota
 	viewLeader
 	viewNoLeader
 )
 
 // lastView returns what a member knows at the end of the logs, which must show a leader.
-func lastView(an *Cluster, m *Member) view {
+func lastView(an *Cluster, m *Member) leaderView {
 	if n := len(m.Processes); n > 0 {
 		if all := an.Logs.Streams[m.Processes[n-1].Stream].Processes; all[len(all)-1].From-m.ClockOffset > m.Processes[n-1].To {
 			return viewUnknown // Its log goes on with a process that has another id.
@@ -188,7 +188,7 @@ func isViewOutdated(an *Cluster, m, leader *Member) bool {
 	return slices.ContainsFunc(leaderlessStartingIn(an, since, an.End), func(l *LeaderlessPeriod) bool {
 		return l.LostLine.Peer == leader.ID && (l.FoundLine == nil || l.FoundLine.Kind == fact.Started)
 	}) && (!m.hasServerLines() || slices.ContainsFunc(FactsBetween(m.peerReports, since, an.End), func(f *fact.Fact) bool {
-		return isLoss(f) && f.Fault != fact.FaultTimeout
+		return isConnectionLoss(f) && f.Fault != fact.FaultTimeout
 	}))
 }
 

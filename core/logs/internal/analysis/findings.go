@@ -36,16 +36,16 @@ const (
 
 // Finding is a trouble: a row of the table of causes, or one that takes many lines to see.
 type Finding struct {
-	ID      string
-	Rank    cause.Rank
-	Over    bool         // the logs show that it has ended
-	Vague   bool         // the logs do not show its reason, so any other trouble may be that
-	follows bool         // another finding accounts for it
-	Main    bool         // the summary names it, and the advice deals with it
-	At      record.Time  // when it began
-	Members []*Member    // those whose trouble it is, as far as the lines name them
-	Row     *cause.Row   // nil if it is inferred
-	Lines   []*fact.Fact // those that show it, sorted by time
+	ID            string
+	Rank          cause.Rank
+	Over          bool         // the logs show that it has ended
+	Vague         bool         // the logs do not show its reason, so any other trouble may be that
+	isConsequence bool         // another finding accounts for it
+	Main          bool         // the summary names it, and the advice deals with it
+	At            record.Time  // when it began
+	Members       []*Member    // those whose trouble it is, as far as the lines name them
+	Row           *cause.Row   // nil if it is inferred
+	Lines         []*fact.Fact // those that show it, sorted by time
 
 	// Details has what else is known: a *KnownCause if there is a row, and otherwise the type that the function that adds the
 	// finding names, if any.
@@ -64,7 +64,7 @@ func diagnose(an *Cluster) {
 	addSplit(an)
 	addOrigin(an)
 	addFatalErrors(an)
-	addCostlyAddition(an)
+	addQuorumBreakingAddition(an)
 	addCampaigns(an)
 	addRestartLoops(an)
 	addPauses(an)
@@ -76,14 +76,14 @@ func diagnose(an *Cluster) {
 	addIgnoredCandidates(an)
 	addSkippedTerms(an)
 	addRollback(an)
-	demoteStrayLines(an)
+	demoteOneLineFindings(an)
 	rankFindings(an)
 }
 
 func addFinding(an *Cluster, f *Finding) { an.Findings = append(an.Findings, f) }
 
-// demoteStrayLines makes a symptom of each lesser trouble that only one line shows, if all members work again after a greater one.
-func demoteStrayLines(an *Cluster) {
+// demoteOneLineFindings makes a symptom of each lesser trouble that only one line shows, if all members work again after a greater one.
+func demoteOneLineFindings(an *Cluster) {
 	isRepaired := func(f *Finding) bool { return f.Over && f.Rank <= cause.NoMajority }
 	if !slices.ContainsFunc(an.Findings, isRepaired) || !allMembersWork(an) {
 		return
@@ -98,11 +98,11 @@ func demoteStrayLines(an *Cluster) {
 
 // rankFindings puts the most important findings first, and chooses the main ones.
 func rankFindings(an *Cluster) {
-	slices.SortStableFunc(an.Findings, func(a, b *Finding) int { return cmp.Compare(a.weight(), b.weight()) })
+	slices.SortStableFunc(an.Findings, func(a, b *Finding) int { return cmp.Compare(a.sortKey(), b.sortKey()) })
 	var main []*Finding
 	for _, f := range an.Findings {
-		f.follows = f.follows || slices.ContainsFunc(main, f.followsFrom)
-		if f.Main = !f.follows && len(main) < mainFindingsMax; f.Main {
+		f.isConsequence = f.isConsequence || slices.ContainsFunc(main, f.followsFrom)
+		if f.Main = !f.isConsequence && len(main) < mainFindingsMax; f.Main {
 			main = append(main, f)
 		}
 	}
@@ -113,8 +113,8 @@ func rankFindings(an *Cluster) {
 	}
 }
 
-// weight orders findings by rank. One that has ended, or whose reason is unknown, comes after all troubles of the cluster that go on.
-func (f *Finding) weight() int {
+// sortKey orders findings by rank. One that has ended, or whose reason is unknown, comes after all troubles of the cluster that go on.
+func (f *Finding) sortKey() int {
 	if (f.Over || f.Vague) && f.Rank <= cause.Degraded {
 		return 2*int(cause.Degraded) + 1
 	}
@@ -143,8 +143,8 @@ func (f *Finding) followsFrom(higher *Finding) bool {
 	return false
 }
 
-// explainsEnd reports whether a finding says why a member's process ends.
-func (f *Finding) explainsEnd(m *Member) bool {
+// explainsExit reports whether a finding says why a member's process ends.
+func (f *Finding) explainsExit(m *Member) bool {
 	return (f.Rank == cause.Fatal || f.ID == idRestartLoop) && slices.Contains(f.Members, m)
 }
 
@@ -169,12 +169,12 @@ func (an *Cluster) LacksMajority() bool {
 
 // CannotRun reports whether a finding says why a member does not keep running when the logs end.
 func (an *Cluster) CannotRun(m *Member) bool {
-	return an.Has(func(f *Finding) bool { return f.explainsEnd(m) })
+	return an.Has(func(f *Finding) bool { return f.explainsExit(m) })
 }
 
 // IsStopExplained reports whether a finding says why a member's process ended, even if it runs again.
 func (an *Cluster) IsStopExplained(m *Member) bool {
-	return slices.ContainsFunc(an.Findings, func(f *Finding) bool { return f.explainsEnd(m) })
+	return slices.ContainsFunc(an.Findings, func(f *Finding) bool { return f.explainsExit(m) })
 }
 
 // WorkingLeadership returns the leadership that lasts until the logs end, unless a finding casts doubt on it.

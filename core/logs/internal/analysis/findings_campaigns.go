@@ -7,8 +7,8 @@ import (
 	"glassraft/core/logs/internal/fact"
 )
 
-// addCostlyAddition adds a finding with the *Addition if a new voter cost the majority.
-func addCostlyAddition(an *Cluster) {
+// addQuorumBreakingAddition adds a finding with the *Addition if a new voter cost the majority.
+func addQuorumBreakingAddition(an *Cluster) {
 	if a := an.addition; a != nil {
 		found := &Finding{ID: IDAddedMember, Rank: cause.NoMajority, At: a.Added.At, Over: a.Repaired != nil, Details: a}
 		found.Members, found.Lines = []*Member{an.ByID[a.Added.Peer]}, []*fact.Fact{a.Added, a.Loss}
@@ -19,7 +19,7 @@ func addCostlyAddition(an *Cluster) {
 // addCampaigns adds a finding with the *Campaign for each one in vain. If a known cause keeps the members apart, it accounts for them.
 func addCampaigns(an *Cluster) {
 	obstacle := an.Current((*Finding).IsObstacle)
-	told := map[fact.ID]periods{}
+	covered := map[fact.ID]periods{}
 	for _, c := range an.Campaigns {
 		g := an.GapAt(c.Attempts[len(c.Attempts)-1].At)
 		isolated := slices.ContainsFunc(an.Leaderless, func(l *LeaderlessPeriod) bool {
@@ -29,7 +29,7 @@ func addCampaigns(an *Cluster) {
 			continue // The incident of the lost leader tells of it.
 		}
 		found := &Finding{ID: IDNoMajority, Rank: cause.NoMajority, At: c.From, Over: c.Ended, Members: []*Member{c.Member}, Details: c}
-		told[c.Member.ID] = append(told[c.Member.ID], period{c.From - an.GracePeriod(), c.To + an.GracePeriod()}).merged()
+		covered[c.Member.ID] = append(covered[c.Member.ID], period{c.From - an.GracePeriod(), c.To + an.GracePeriod()}).merged()
 		if g == nil && othersHadLeader(an, c) {
 			found.ID, found.Rank = idMemberCutOff, cause.Degraded
 		}
@@ -37,16 +37,16 @@ func addCampaigns(an *Cluster) {
 		case c.Ended:
 		case obstacle != nil && !slices.ContainsFunc(c.Silences, func(s Silence) bool { return s.Reason().IsAbsence() }):
 			known := obstacle.Details.(*KnownCause)
-			found.follows, known.Blocked = true, append(known.Blocked, c)
+			found.isConsequence, known.Blocked = true, append(known.Blocked, c)
 		case an.addition != nil && an.addition.Repaired == nil, g != nil && len(g.Decisive) > 0, an.CannotRun(c.Member):
-			found.follows = true
+			found.isConsequence = true
 		}
 		addFinding(an, found)
 	}
-	isUntold := func(l *fact.Fact) bool { return l.Peer == 0 || !told[l.Member].contain(an.TimeOf(l)) }
+	isUncovered := func(l *fact.Fact) bool { return l.Peer == 0 || !covered[l.Member].contain(an.TimeOf(l)) }
 	for _, f := range an.Findings {
-		if f.Row != nil && f.Row.Peers == cause.Silent && !slices.ContainsFunc(f.Lines, isUntold) {
-			f.follows, f.Details.(*KnownCause).ToldByCampaigns = true, true
+		if f.Row != nil && f.Row.Peers == cause.Silent && !slices.ContainsFunc(f.Lines, isUncovered) {
+			f.isConsequence, f.Details.(*KnownCause).ToldByCampaigns = true, true
 		}
 	}
 }

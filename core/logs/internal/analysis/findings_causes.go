@@ -39,31 +39,31 @@ func addKnownCauses(an *Cluster) {
 	for _, row := range slices.Sorted(maps.Keys(byRow)) {
 		slices.SortStableFunc(byRow[row], func(a, b *fact.Fact) int { return cmp.Compare(an.TimeOf(a), an.TimeOf(b)) })
 		found := causeFinding(an, byRow[row])
-		if an.Has(func(earlier *Finding) bool { return areOneTrouble(an, earlier, found) }) {
-			found.Rank, found.follows = cause.Symptom, true
+		if an.Has(func(earlier *Finding) bool { return areSameProblem(an, earlier, found) }) {
+			found.Rank, found.isConsequence = cause.Symptom, true
 		}
 		addFinding(an, found)
 	}
 }
 
-// areOneTrouble reports whether two findings are sides of one trouble, which the earlier one names. One member's failure is never
+// areSameProblem reports whether two findings are sides of one trouble, which the earlier one names. One member's failure is never
 // that of another.
-func areOneTrouble(an *Cluster, earlier, found *Finding) bool {
+func areSameProblem(an *Cluster, earlier, found *Finding) bool {
 	sharesTopic := found.Row.Topic != 0 && earlier.Row.Topic == found.Row.Topic
-	if !sharesTopic || earlier.follows || earlier.Rank > found.Rank {
+	if !sharesTopic || earlier.isConsequence || earlier.Rank > found.Rank {
 		return false
 	}
 	if found.Rank != cause.Fatal {
 		return true
 	}
-	told := an.IdentifyWriters(earlier.Lines)
-	return !slices.ContainsFunc(an.IdentifyWriters(found.Lines), func(w writer) bool { return !slices.Contains(told, w) })
+	earlierWriters := an.IdentifyWriters(earlier.Lines)
+	return !slices.ContainsFunc(an.IdentifyWriters(found.Lines), func(w writer) bool { return !slices.Contains(earlierWriters, w) })
 }
 
 // causeFinding returns the finding for the lines of one row, which must be sorted by time.
 func causeFinding(an *Cluster, lines []*fact.Fact) *Finding {
 	row := lines[0].Cause()
-	known := &KnownCause{Quoted: mostTelling(lines), Cleared: clearedBy(an, lines[len(lines)-1])}
+	known := &KnownCause{Quoted: mostInformative(lines), Cleared: clearedBy(an, lines[len(lines)-1])}
 	found := &Finding{ID: row.ID, Rank: row.Rank, Row: row, Lines: lines, Details: known}
 	found.At, found.Over, found.Members = an.TimeOf(lines[0]), isOver(an, lines), an.WritersOf(lines)
 	if known.Quoted.Kind == fact.FatalError {
@@ -91,8 +91,8 @@ func causeFinding(an *Cluster, lines []*fact.Fact) *Finding {
 	return found
 }
 
-// mostTelling returns the first fatal error among some lines, or else the first that is more than the name of an alarm.
-func mostTelling(lines []*fact.Fact) *fact.Fact {
+// mostInformative returns the first fatal error among some lines, or else the first that is more than the name of an alarm.
+func mostInformative(lines []*fact.Fact) *fact.Fact {
 	best := lines[0]
 	for _, f := range lines {
 		if f.Kind == fact.FatalError && best.Kind != fact.FatalError || best.Kind == fact.Alarm && f.Kind != fact.Alarm {

@@ -26,13 +26,13 @@ func addLostLeaders(an *Cluster) {
 	if g.Cause == CauseNoQuorum {
 		found.Rank = cause.NoMajority
 	}
-	found.follows = isAccountedFor(an, g, len(failures) > 1)
+	found.isConsequence = isAccountedFor(an, g, len(failures) > 1)
 	addFinding(an, found)
 	ids := []string{found.ID}
 	for _, other := range failures {
 		if id := gapIDs[other.Cause]; !slices.Contains(ids, id) {
 			ids = append(ids, id)
-			addFinding(an, &Finding{ID: id, Rank: cause.LostLeader, Over: true, follows: true})
+			addFinding(an, &Finding{ID: id, Rank: cause.LostLeader, Over: true, isConsequence: true})
 		}
 	}
 }
@@ -67,9 +67,9 @@ type Downtime struct {
 // addAbsences adds a finding with a *Downtime for the absences that are neither planned nor a part of another finding.
 func addAbsences(an *Cluster) {
 	found := &Finding{ID: IDMemberDown, Rank: cause.Degraded, Over: len(an.MissingMembers()) == 0}
-	absences := untoldAbsences(an)
+	absences := unexplainedAbsences(an)
 	if len(absences) == 0 {
-		if found.follows = true; !found.Over {
+		if found.isConsequence = true; !found.Over {
 			addFinding(an, found)
 		}
 		return
@@ -85,19 +85,19 @@ func addAbsences(an *Cluster) {
 	addFinding(an, found)
 }
 
-// untoldAbsences returns the absences that are not planned, and that no gap or finding accounts for.
-func untoldAbsences(an *Cluster) []*Absence {
-	told, cutOff := map[*Absence]bool{}, map[*Member]bool{}
+// unexplainedAbsences returns the absences that are not planned, and that no gap or finding accounts for.
+func unexplainedAbsences(an *Cluster) []*Absence {
+	covered, cutOff := map[*Absence]bool{}, map[*Member]bool{}
 	for _, g := range an.Gaps {
 		for _, a := range g.Absences {
-			told[a] = true
+			covered[a] = true
 		}
 		cutOff[g.Disruptor], cutOff[g.Before.Leader] = true, true
 	}
 	for _, f := range an.Findings {
 		lost, _ := f.Details.(LostMajority)
 		for _, a := range lost {
-			told[a] = true
+			covered[a] = true
 		}
 	}
 	explained := map[*Member]bool{}
@@ -105,8 +105,8 @@ func untoldAbsences(an *Cluster) []*Absence {
 		explained[m] = an.IsStopExplained(m) || an.addition != nil && an.addition.Added.Peer == m.ID
 	}
 	return slices.DeleteFunc(slices.Clone(an.Absences), func(a *Absence) bool {
-		isTold := told[a] || a.TimedOut() && cutOff[a.Member] || explained[a.Member]
-		return isTold || an.IsPlanned(a) || an.OwnClusterStartDuring(a) != nil
+		isCovered := covered[a] || a.TimedOut() && cutOff[a.Member] || explained[a.Member]
+		return isCovered || an.IsPlanned(a) || an.OwnClusterStartDuring(a) != nil
 	})
 }
 
@@ -122,8 +122,8 @@ func addIsolation(an *Cluster) {
 	found := &Finding{ID: idMemberCutOff, Rank: cause.Degraded, At: worst.From, Over: worst.FoundLine != nil, Members: []*Member{m}, Details: worst}
 	causesGap := slices.ContainsFunc(gapsFrom(an, worst.From), func(g *LeaderGap) bool { return g.Disruptor == m || g.Before.Leader == m })
 	campaigns := !found.Over && slices.ContainsFunc(an.Campaigns, func(c *Campaign) bool { return c.Member == m && !c.Ended })
-	found.follows = causesGap || campaigns
-	neverFoundLeader := found.follows && !found.Over || found.Over && worst.FoundLine.Kind == fact.Started
+	found.isConsequence = causesGap || campaigns
+	neverFoundLeader := found.isConsequence && !found.Over || found.Over && worst.FoundLine.Kind == fact.Started
 	if !neverFoundLeader || an.LeaderStayed(an.LeaderAt(worst.From), worst) { // Otherwise the others may as well have stopped.
 		addFinding(an, found)
 	}

@@ -17,7 +17,7 @@ func isOver(an *Cluster, lines []*fact.Fact) bool {
 	last := lines[len(lines)-1]
 	switch row := last.Cause(); {
 	case last.At == 0: // Go prints a wrong flag or a panic without a time.
-		return last.EndsProcess() && hasJoinedBelow(an, last)
+		return last.EndsProcess() && hasJoinedLaterInLog(an, last)
 	case clearedBy(an, last) != nil:
 		return true
 	case row.Rank == cause.Fatal || last.Kind == fact.FatalError:
@@ -26,7 +26,7 @@ func isOver(an *Cluster, lines []*fact.Fact) bool {
 		return true
 	case row.Peers != 0:
 		isQuiet := logEnd(an, last)-an.TimeOf(last) > an.GracePeriod() || allMembersWork(an)
-		return isQuiet && hasReconnected(an, lines) || an.IsOld(lines) && !isApartSince(an, an.TimeOf(last))
+		return isQuiet && hasReconnected(an, lines) || an.IsOld(lines) && !isDisruptedSince(an, an.TimeOf(last))
 	case row.RaisesAlarm(): // An alarm leaves no line while nobody writes.
 		return false
 	}
@@ -50,8 +50,8 @@ func clearedBy(an *Cluster, line *fact.Fact) *fact.Fact {
 	})
 }
 
-// isApartSince reports whether a member has been missing, or without a leader, from about a time until the logs end.
-func isApartSince(an *Cluster, at record.Time) bool {
+// isDisruptedSince reports whether a member has been missing, or without a leader, from about a time until the logs end.
+func isDisruptedSince(an *Cluster, at record.Time) bool {
 	at += an.GracePeriod()
 	g := an.OpenGap()
 	return g != nil && g.From <= at ||
@@ -83,11 +83,11 @@ func isFromStranger(an *Cluster, lines []*fact.Fact) bool {
 	for _, id := range slices.Concat(now.Voters, now.Learners) {
 		m := an.ByID[id]
 		// A connection outlives the certificate that opened it, so only a member's own log shows that it makes no calls in vain.
-		isInnocent := worksAtEnd(an, m) && m.HasLog
+		isRuledOut := worksAtEnd(an, m) && m.HasLog
 		if row.ID == cause.ClusterIDMismatch {
-			isInnocent = worksAtEnd(an, m) || an.Final != nil && cannotHaveCalled(an, m, an.TimeOf(lines[0]))
+			isRuledOut = worksAtEnd(an, m) || an.Final != nil && cannotBeSource(an, m, an.TimeOf(lines[0]))
 		}
-		if !isInnocent || len(an.Logs.OwnClusterStarts[id]) > 0 {
+		if !isRuledOut || len(an.Logs.OwnClusterStarts[id]) > 0 {
 			return false
 		}
 	}
@@ -96,15 +96,15 @@ func isFromStranger(an *Cluster, lines []*fact.Fact) bool {
 	})
 }
 
-// cannotHaveCalled reports whether a member that is away when the logs end cannot be a caller that began at a time: it still worked
+// cannotBeSource reports whether a member that is away when the logs end cannot be a caller that began at a time: it still worked
 // then, or nothing listens at its address.
-func cannotHaveCalled(an *Cluster, m *Member, since record.Time) bool {
+func cannotBeSource(an *Cluster, m *Member, since record.Time) bool {
 	a := absenceAt(an, m, an.End)
 	if a == nil {
 		return false
 	}
 	stillWorked := !a.HasUnknownStart() && a.From > since+clockNoise
-	return stillWorked || a.lastSign != nil && a.lastSign.Fault == fact.FaultRefused
+	return stillWorked || a.lastLossReport != nil && a.lastLossReport.Fault == fact.FaultRefused
 }
 
 // logEnd returns when the log of a line's writer ends.
@@ -134,12 +134,12 @@ func hasRestarted(an *Cluster, lines []*fact.Fact) bool {
 func hasJoinedSince(an *Cluster, m *Member, at record.Time) bool {
 	return m != nil && at > 0 && slices.ContainsFunc(FactsBetween(an.Facts, at+1, an.End), func(f *fact.Fact) bool {
 		by := an.ByID[f.Member]
-		return f.Kind == fact.Published && by != nil && by.standsFor(m)
+		return f.Kind == fact.Published && by != nil && by.isOrReplaces(m)
 	})
 }
 
-// hasJoinedBelow reports whether a line's log goes on with a process that joins its cluster.
-func hasJoinedBelow(an *Cluster, line *fact.Fact) bool {
+// hasJoinedLaterInLog reports whether a line's log goes on with a process that joins its cluster.
+func hasJoinedLaterInLog(an *Cluster, line *fact.Fact) bool {
 	joins := func(f *fact.Fact) bool {
 		return f.Kind == fact.Published && f.Stream == line.Stream && f.Line > line.Line
 	}

@@ -55,7 +55,7 @@ func findDroppedMajority(an *Cluster, forced *ForcedCluster, before Membership) 
 		if other == m || len(other.Processes) == 0 {
 			continue
 		}
-		if p := other.processUntil(stopped + reconnectMax); p != nil && p.From < at {
+		if p := other.processAtOrAfter(stopped + reconnectMax); p != nil && p.From < at {
 			ranOn++
 		}
 		if last := other.Processes[len(other.Processes)-1]; last.To > at && last.LastWords() == nil {
@@ -69,7 +69,7 @@ func findDroppedMajority(an *Cluster, forced *ForcedCluster, before Membership) 
 
 // lastStopBefore returns when a member stopped before the process that runs at a time, or that time if the logs don't show it.
 func lastStopBefore(an *Cluster, m *Member, at record.Time) record.Time {
-	if p := m.processUntil(at); p != nil {
+	if p := m.processAtOrAfter(at); p != nil {
 		if a := absenceAt(an, m, p.From-1); a != nil {
 			return a.From
 		}
@@ -92,7 +92,7 @@ func addMajorityLostBefore(an *Cluster, start *fact.Fact, before Membership) {
 	}
 	if g := an.GapAt(start.At); g != nil {
 		for _, f := range an.Findings {
-			f.follows = f.follows || f.ID == IDLeaderStopped && f.At == g.From
+			f.isConsequence = f.isConsequence || f.ID == IDLeaderStopped && f.At == g.From
 		}
 	}
 	addFinding(an, &Finding{ID: IDNoMajority, Rank: cause.NoMajority, At: gone[0].From, Details: gone})
@@ -156,7 +156,7 @@ func membersWithOldData(an *Cluster) (all []*Member) {
 		if old == nil || an.WasRemoved(m) || slices.ContainsFunc(m.Facts, isFresh) {
 			continue
 		}
-		ranOn := len(old.Facts) > 0 && old.Facts[len(old.Facts)-1].At > an.Start+clockNoise && hasMet(an, m)
+		ranOn := len(old.Facts) > 0 && old.Facts[len(old.Facts)-1].At > an.Start+clockNoise && hasPeerContact(an, m)
 		if ranOn || slices.ContainsFunc(m.Facts, isStart) {
 			all = append(all, m)
 		}
@@ -164,5 +164,7 @@ func membersWithOldData(an *Cluster) (all []*Member) {
 	return all
 }
 
-// hasMet reports whether a peer has been in contact with a member.
-func hasMet(an *Cluster, m *Member) bool { return slices.ContainsFunc(m.peerReports, isContact) }
+// hasPeerContact reports whether a peer has been in contact with a member.
+func hasPeerContact(an *Cluster, m *Member) bool {
+	return slices.ContainsFunc(m.peerReports, isContact)
+}

@@ -63,7 +63,7 @@ func loopFinding(an *Cluster, l *Lifeline, loop *RestartLoop) *Finding {
 	found.Over = loop.Recovered != nil || isRemovedAfter(an, an.WriterOf(first), cmp.Or(last.Cause, first), last.To)
 	switch {
 	case last.Failed():
-		found.follows = true
+		found.isConsequence = true
 		namesError := func(f *Finding) bool { return slices.Contains(f.Lines, cmp.Or(last.Cause, last.Exit)) }
 		if reason := First(an.Findings, namesError); reason != nil {
 			reason.Over = reason.Over && (found.Over || loop.Longest < an.GracePeriod())

@@ -41,7 +41,7 @@ func findCause(an *Cluster, g *LeaderGap) {
 			g.BeganEarlier, g.MissedBy = true, l.Member
 		case l.wasIsolated(an.ElectionTimeout) && l.firstContact < an.End && !an.PreVote:
 			g.BeganEarlier, g.Disruptor = true, l.Member
-		case l.wasIsolated(an.ElectionTimeout), mayBeHandover(an, g, l):
+		case l.wasIsolated(an.ElectionTimeout), mayBeTransfer(an, g, l):
 			g.BeganEarlier = true
 		default: // the follower had already waited one election timeout before it reported the loss
 			g.From, g.BeganEarlier = max(noticed-an.ElectionTimeout, r.From), true
@@ -122,7 +122,7 @@ func shutDownAfterChange(an *Cluster, g *LeaderGap) bool {
 		return false
 	}
 	reports := FactsBetween(old.peerReports, change.At-an.ElectionTimeout, change.At+an.ElectionTimeout/2)
-	i := slices.IndexFunc(reports, func(f *fact.Fact) bool { return isLoss(f) && f.At >= g.Before.From })
+	i := slices.IndexFunc(reports, func(f *fact.Fact) bool { return isConnectionLoss(f) && f.At >= g.Before.From })
 	return i >= 0 && reports[i].At >= change.At && reports[i].Fault == fact.FaultEnded && !old.HasLog
 }
 
@@ -141,7 +141,7 @@ func voteWithoutPreVote(an *Cluster, g *LeaderGap) *fact.Fact {
 		if f.Kind == fact.LearnedLeader && f.Peer == g.Before.Leader.ID { // The old leader was still at work after all earlier lines.
 			return t.Began
 		}
-		missesLeader := isLoss(f) && f.Peer == g.Before.Leader.ID
+		missesLeader := isConnectionLoss(f) && f.Peer == g.Before.Leader.ID
 		if f.PreVote || f.IsAny(fact.Started, fact.StartedElection) || missesLeader {
 			return nil
 		}
@@ -152,8 +152,8 @@ func voteWithoutPreVote(an *Cluster, g *LeaderGap) *fact.Fact {
 	return t.Began
 }
 
-// mayBeHandover reports whether a member may have lost its leader in a handover, and so before any election timeout had run out.
-func mayBeHandover(an *Cluster, g *LeaderGap, l *LeaderlessPeriod) bool {
+// mayBeTransfer reports whether a member may have lost its leader in a handover, and so before any election timeout had run out.
+func mayBeTransfer(an *Cluster, g *LeaderGap, l *LeaderlessPeriod) bool {
 	may := l.Member.Facts[0].At > l.From-reconnectMax // the lines that would tell are cut off
 	for _, f := range FactsBetween(l.Member.Facts, l.From-an.ElectionTimeout, l.From+clockNoise) {
 		switch {
@@ -170,7 +170,7 @@ func mayBeHandover(an *Cluster, g *LeaderGap, l *LeaderlessPeriod) bool {
 func detectStop(an *Cluster, g *LeaderGap, noticed record.Time) bool {
 	for _, a := range an.AbsencesStartingIn(g.Before.From, noticed+an.GracePeriod()) { // A shutdown takes a while.
 		cameFirst := a.From <= noticed || a.Ending == EndSignal && a.Exit.At <= noticed
-		if a.Member == g.Before.Leader && !a.TimedOut() && cameFirst && ledUntil(an, g, a) {
+		if a.Member == g.Before.Leader && !a.TimedOut() && cameFirst && ledUntilStop(an, g, a) {
 			g.Cause, g.From, g.Absences = CauseStopped, min(a.From, noticed), []*Absence{a}
 			g.BeganEarlier = a.BeganEarlier()
 			waited := func(l *LeaderlessPeriod) bool { return l.Member != a.Member && l.From == noticed }
@@ -183,8 +183,8 @@ func detectStop(an *Cluster, g *LeaderGap, noticed record.Time) bool {
 	return false
 }
 
-// ledUntil reports whether the logs show that a leader had not been replaced already when it stopped.
-func ledUntil(an *Cluster, g *LeaderGap, a *Absence) bool {
+// ledUntilStop reports whether the logs show that a leader had not been replaced already when it stopped.
+func ledUntilStop(an *Cluster, g *LeaderGap, a *Absence) bool {
 	missesNoTerm := g.After == nil || g.After.Term == g.Before.Term+1 && !g.After.PredatesLogs
 	ownLogShowsStop := a.Exit != nil || a.Ending == EndSudden || a.HasUnknownStart()
 	return missesNoTerm || ownLogShowsStop || len(an.LostLeaderFacts(g)) > 0

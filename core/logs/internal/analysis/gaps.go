@@ -70,7 +70,7 @@ func findGaps(an *Cluster) {
 		}
 		findCause(an, g)
 		if g.After != nil && g.Cause != CauseTransfer {
-			mayMissLeader := nextTerm > r.Term+1 && !isWatched(an, g)
+			mayMissLeader := nextTerm > r.Term+1 && !isCoveredByLog(an, g)
 			g.EndedEarlier = g.After.BeganEarlier || mayMissLeader
 		}
 		g.Coarse = g.Coarse || len(g.Evidence) > 0 && g.Evidence[0].Coarse
@@ -89,10 +89,10 @@ func isLostByAllFollowers(an *Cluster, r *Leadership) bool {
 	return !r.Leader.HasLog && len(writers) > 0 && len(lost) == len(writers)
 }
 
-// isWatched reports whether some member's log covers a whole gap, and so would show a leader in it.
-func isWatched(an *Cluster, g *LeaderGap) bool {
+// isCoveredByLog reports whether some member's log covers a whole gap, and so would show a leader in it.
+func isCoveredByLog(an *Cluster, g *LeaderGap) bool {
 	return slices.ContainsFunc(an.Members, func(m *Member) bool {
-		p := m.processUntil(g.To)
+		p := m.processAtOrAfter(g.To)
 		return len(m.Processes) == 0 && m.HasLog || p != nil && p.From <= g.From+an.ElectionTimeout
 	})
 }

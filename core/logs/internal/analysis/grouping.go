@@ -25,21 +25,21 @@ type era struct {
 
 // grouping finds the cluster of each process and line.
 type grouping struct {
-	logs       *reading.Logs
-	parent     map[fact.ID]fact.ID             // for union-find
-	anchors    map[*reading.Process]clusterKey // without the era
-	twins      map[fact.ID]bool                // the ids that several servers run with
-	born       map[fact.ID]record.Time         // when each cluster id first appears
-	clusterIDs map[*reading.Process]fact.ID    // a process that logs none has that of the one before it
-	eras       map[clusterKey][]era            // when each cluster was founded again
+	logs        *reading.Logs
+	parent      map[fact.ID]fact.ID             // for union-find
+	processKeys map[*reading.Process]clusterKey // without the era
+	twins       map[fact.ID]bool                // the ids that several servers run with
+	firstSeen   map[fact.ID]record.Time         // when each cluster id first appears
+	clusterIDs  map[*reading.Process]fact.ID    // a process that logs none has that of the one before it
+	eras        map[clusterKey][]era            // when each cluster was founded again
 }
 
 // groupByCluster sorts the facts and processes into clusters.
 func (s *survey) groupByCluster() {
 	g := &grouping{logs: s.logs, parent: map[fact.ID]fact.ID{}}
-	g.joinMembers()
+	g.unionMembers()
 	g.findTwins()
-	g.findAnchors()
+	g.findProcessKeys()
 	g.findEras()
 	byKey := map[clusterKey]*Cluster{}
 	var rest []*fact.Fact
@@ -65,7 +65,7 @@ func (s *survey) groupByCluster() {
 	for _, stream := range s.logs.Streams {
 		for i := range stream.Processes {
 			p := &stream.Processes[i]
-			if an := byKey[g.inEra(g.anchors[p], p.From, p)]; an != nil {
+			if an := byKey[g.inEra(g.processKeys[p], p.From, p)]; an != nil {
 				addProcess(an, stream, p)
 			}
 		}
@@ -95,8 +95,8 @@ func (g *grouping) root(id fact.ID) fact.ID {
 	return id
 }
 
-// joinMembers joins the members that mention each other.
-func (g *grouping) joinMembers() {
+// unionMembers joins the members that mention each other.
+func (g *grouping) unionMembers() {
 	for f := range g.logs.Facts {
 		anchor := cmp.Or(f.Member, f.Peer)
 		if anchor == 0 || f.Kind.IsSecondary() {
@@ -132,8 +132,8 @@ func (g *grouping) findTwins() {
 	}
 }
 
-// findAnchors finds the cluster of each process. One that names no member goes with the process before it, or else with the next.
-func (g *grouping) findAnchors() {
+// findProcessKeys finds the cluster of each process. One that names no member goes with the process before it, or else with the next.
+func (g *grouping) findProcessKeys() {
 	named := map[*reading.Process]fact.ID{}
 	for f := range g.logs.Facts {
 		if p := g.logs.ProcessOf(f); named[p] == 0 && !f.Kind.IsSecondary() {
@@ -141,7 +141,7 @@ func (g *grouping) findAnchors() {
 		}
 	}
 	joined := g.membersOfTwins()
-	g.anchors, g.clusterIDs = map[*reading.Process]clusterKey{}, map[*reading.Process]fact.ID{}
+	g.processKeys, g.clusterIDs = map[*reading.Process]clusterKey{}, map[*reading.Process]fact.ID{}
 	for _, s := range g.logs.Streams {
 		var key clusterKey
 		var clusterID fact.ID
@@ -156,7 +156,7 @@ func (g *grouping) findAnchors() {
 				}
 			}
 			for ; key.root != 0 && assigned <= i; assigned++ {
-				g.anchors[&s.Processes[assigned]] = key
+				g.processKeys[&s.Processes[assigned]] = key
 			}
 		}
 	}
@@ -176,11 +176,11 @@ func (g *grouping) membersOfTwins() map[fact.ID]string {
 // findEras finds the times at which clusters were founded again with their old ids.
 func (g *grouping) findEras() {
 	lines := map[clusterKey][]*fact.Fact{}
-	g.born = map[fact.ID]record.Time{}
+	g.firstSeen = map[fact.ID]record.Time{}
 	for f := range g.logs.Facts {
 		if f.At > 0 && (f.Kind == fact.Started || f.ShowsLeader()) {
 			id := g.logs.ProcessOf(f).Cluster
-			g.born[id] = min(cmp.Or(g.born[id], f.At), f.At)
+			g.firstSeen[id] = min(cmp.Or(g.firstSeen[id], f.At), f.At)
 			key := g.keyOf(f)
 			lines[key] = append(lines[key], f)
 		}
@@ -188,7 +188,7 @@ func (g *grouping) findEras() {
 	g.eras = map[clusterKey][]era{}
 	for key, all := range lines {
 		slices.SortStableFunc(all, func(a, b *fact.Fact) int { return cmp.Compare(a.At, b.At) })
-		for _, starts := range refoundings(all) {
+		for _, starts := range rebootstraps(all) {
 			if isRestoredIntoOldCluster(g.logs, starts, all) {
 				continue
 			}
@@ -209,10 +209,10 @@ func (g *grouping) launchOf(start *fact.Fact) record.Time {
 	return g.logs.ProcessOf(start).From
 }
 
-// refoundings returns the groups of starts with which a cluster was founded again, among the sorted lines about its starts and leaders:
+// rebootstraps returns the groups of starts with which a cluster was founded again, among the sorted lines about its starts and leaders:
 // those of a restore, and those without data after which the terms begin again. It compares only the terms of one member's own
 // lines, because the clocks have not been aligned yet.
-func refoundings(lines []*fact.Fact) (groups [][]*fact.Fact) {
+func rebootstraps(lines []*fact.Fact) (groups [][]*fact.Fact) {
 	highest := map[fact.ID]uint64{} // each member's highest term in the current era
 	var emptied []*fact.Fact        // the starts without data of members that have had such a term
 	var restored map[fact.ID]bool   // the members that have been restored for the era; nil if it did not begin with a restore
@@ -264,7 +264,7 @@ func isRestoredIntoOldCluster(logs *reading.Logs, starts, lines []*fact.Fact) bo
 	}
 	return !slices.ContainsFunc(starts, func(f *fact.Fact) bool {
 		isOutnumbered := ranBefore[f.Member] && len(restored) < staying
-		meetsOldCluster := followsOld || isOutnumbered || crashAfter(logs, f) != nil
+		meetsOldCluster := followsOld || isOutnumbered || dataLossCrash(logs, f) != nil
 		return !f.IsRestoredStart() || !meetsOldCluster
 	})
 }
@@ -272,7 +272,7 @@ func isRestoredIntoOldCluster(logs *reading.Logs, starts, lines []*fact.Fact) bo
 // keyOf returns the cluster of a line. Its root is 0 if that is unknown.
 func (g *grouping) keyOf(f *fact.Fact) clusterKey {
 	p := g.logs.ProcessOf(f)
-	key, at := g.anchors[p], f.At
+	key, at := g.processKeys[p], f.At
 	if id := cmp.Or(f.Member, f.Peer); id != 0 && g.root(id) != key.root {
 		key = clusterKey{root: g.root(id)}
 	}
@@ -287,7 +287,9 @@ func (g *grouping) inEra(key clusterKey, at record.Time, p *reading.Process) clu
 	eras := g.eras[key]
 	key.era, _ = slices.BinarySearchFunc(eras, at+1, func(e era, at record.Time) int { return cmp.Compare(e.at, at) })
 	id := g.clusterIDs[p]
-	isOlder := func(e era) bool { return id != 0 && e.id != 0 && e.id != id && 0 < g.born[id] && g.born[id] < e.at }
+	isOlder := func(e era) bool {
+		return id != 0 && e.id != 0 && e.id != id && 0 < g.firstSeen[id] && g.firstSeen[id] < e.at
+	}
 	for key.era > 0 && isOlder(eras[key.era-1]) {
 		key.era--
 	}

@@ -50,7 +50,7 @@ func findLeaderlessPeriods(an *Cluster) {
 		}
 	}
 	for _, l := range an.Leaderless { // A member without a leader logs all the time, so a silence is no part of the period.
-		if p := l.Member.processUntil(l.From); p != nil && p.To < l.To-an.silenceMax() {
+		if p := l.Member.processAtOrAfter(l.From); p != nil && p.To < l.To-an.silenceMax() {
 			l.To = p.To
 		}
 	}
@@ -103,7 +103,7 @@ func (an *Cluster) LeaderStayed(r *Leadership, l *LeaderlessPeriod) bool {
 		return false
 	case foundLeader && l.FoundLine.Term == r.Term:
 		return true
-	case inTouch && slices.ContainsFunc(FactsBetween(l.Member.Facts, l.From, l.To-an.ElectionTimeout), isAnswer):
+	case inTouch && slices.ContainsFunc(FactsBetween(l.Member.Facts, l.From, l.To-an.ElectionTimeout), isVoteResponse):
 		return false // Members that hear a leader don't answer a candidate.
 	}
 	return r.Leader.HasLog && (r.Ended != nil || r == an.Final || logReaches(an, r.Leader, l.To))

@@ -12,16 +12,16 @@ import (
 
 // Member holds what the logs show about one etcd member, whose own log may be missing.
 type Member struct {
-	ID        fact.ID
-	Name      string
-	OwnName   string            // the name that the member has in etcd; empty if unknown
-	Numbered  bool              // the lines give it no name, so it is called S1, S2 or the like
-	Address   string            // the host and port of its peer URL; empty if unknown
-	Settings  fact.Settings     // those of its last process, as far as any line shows them
-	Facts     []*fact.Fact      // the facts from the member's own log, sorted by time
-	Processes []reading.Process // the member's etcd processes, as far as its log shows them
-	ownServer bool              // its program shares only the raft library with etcd
-	HasLog    bool              // the member's own log is among those that were read
+	ID            fact.ID
+	Name          string
+	OwnName       string            // the name that the member has in etcd; empty if unknown
+	Numbered      bool              // the lines give it no name, so it is called S1, S2 or the like
+	Address       string            // the host and port of its peer URL; empty if unknown
+	Settings      fact.Settings     // those of its last process, as far as any line shows them
+	Facts         []*fact.Fact      // the facts from the member's own log, sorted by time
+	Processes     []reading.Process // the member's etcd processes, as far as its log shows them
+	nonEtcdServer bool              // its program shares only the raft library with etcd
+	HasLog        bool              // the member's own log is among those that were read
 
 	peerReports []*fact.Fact // the facts that other members logged about their connections to this one, sorted by time
 
@@ -44,8 +44,8 @@ func (m *Member) hasServerLines() bool {
 	return slices.ContainsFunc(m.Facts, func(f *fact.Fact) bool { return !f.Kind.IsFromRaft() })
 }
 
-// processUntil returns the member's first process whose lines reach a time, or nil.
-func (m *Member) processUntil(at record.Time) *reading.Process {
+// processAtOrAfter returns the member's first process whose lines reach a time, or nil.
+func (m *Member) processAtOrAfter(at record.Time) *reading.Process {
 	i, _ := slices.BinarySearchFunc(m.Processes, at, func(p reading.Process, at record.Time) int { return cmp.Compare(p.To, at) })
 	if i == len(m.Processes) {
 		return nil
@@ -67,12 +67,12 @@ func (an *Cluster) WriterOf(f *fact.Fact) *Member {
 	if name == "" || an.Logs.Streams[f.Stream].Mixed {
 		return nil
 	}
-	return bearerOf(an, name, f.At)
+	return memberNamed(an, name, f.At)
 }
 
-// bearerOf returns the member that had a name at a time, or nil. A replacement takes over the name when it is added or, if the logs
+// memberNamed returns the member that had a name at a time, or nil. A replacement takes over the name when it is added or, if the logs
 // lack that, when it first runs.
-func bearerOf(an *Cluster, name string, at record.Time) (bearer *Member) {
+func memberNamed(an *Cluster, name string, at record.Time) (bearer *Member) {
 	var since record.Time
 	for _, m := range an.Members {
 		if m.OwnName != name {
@@ -138,8 +138,8 @@ func (an *Cluster) SnapshotReceiver(f *fact.Fact) *Member {
 	return m
 }
 
-// standsFor reports whether a member is another, or has replaced it under the same name.
-func (m *Member) standsFor(other *Member) bool {
+// isOrReplaces reports whether a member is another, or has replaced it under the same name.
+func (m *Member) isOrReplaces(other *Member) bool {
 	return m == other || other.OwnName != "" && m.OwnName == other.OwnName
 }
 

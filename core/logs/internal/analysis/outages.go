@@ -24,7 +24,7 @@ func findOutages(an *Cluster) {
 		switch {
 		case f.Kind == fact.SlowRequest && f.Text != "":
 			applied[f.Text] = append(applied[f.Text], f)
-		case isFailure(f):
+		case isFailedRequest(f):
 			reported[f.Member] = true
 		}
 	}
@@ -32,7 +32,7 @@ func findOutages(an *Cluster) {
 	for _, f := range an.Facts {
 		again := f.Kind == fact.SlowFailedRead && reported[f.Member]
 		isQuick := f.Took > 0 && f.Took < outageWaitMin
-		if !isFailure(f) && f.Kind != fact.SlowFailedRead || again || isQuick {
+		if !isFailedRequest(f) && f.Kind != fact.SlowFailedRead || again || isQuick {
 			continue
 		}
 		sent := f.At - f.Took
@@ -52,6 +52,6 @@ func findOutages(an *Cluster) {
 	}
 }
 
-func isFailure(f *fact.Fact) bool {
+func isFailedRequest(f *fact.Fact) bool {
 	return f.Kind == fact.FailedRequest || f.Kind == fact.FailedRead || f.Kind == fact.FailedWrite
 }

@@ -46,7 +46,7 @@ func mayHaveWoken(an *Cluster, m, leader *Member) bool {
 		switch {
 		case isTimeout(f) && f.Peer == leader.ID && f.At > recent:
 			return true
-		case f.Kind == fact.PeerActive || isLoss(f):
+		case f.Kind == fact.PeerActive || isConnectionLoss(f):
 			steady[f.Peer] = f.Kind == fact.PeerActive && f.At < recent-an.ElectionTimeout
 		case f.Kind == fact.Connected && f.At > recent:
 			renewed[f.Peer] = true

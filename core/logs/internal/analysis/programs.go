@@ -12,11 +12,11 @@ import (
 
 // Program is what a report needs to know about a program that uses etcd's raft library.
 type Program struct {
-	Name    string
-	member  string      // its word for a numbered member
-	Groups  string      // its word for several raft groups
-	timeout record.Time // the shortest election timeout that its releases have by default
-	Status  string      // how to see its members
+	Name       string
+	memberNoun string      // its word for a numbered member
+	Groups     string      // its word for several raft groups
+	timeout    record.Time // the shortest election timeout that its releases have by default
+	Status     string      // how to see its members
 }
 
 var Programs = [...]Program{
@@ -30,24 +30,24 @@ var Programs = [...]Program{
 	record.OtherProgram: {"a program that uses etcd's Raft library", "node", "Raft groups", record.Second, ""},
 }
 
-// adoptProgram names the members as their program does, and assumes its election timeout.
-func adoptProgram(an *Cluster) {
+// applyProgramDefaults names the members as their program does, and assumes its election timeout.
+func applyProgramDefaults(an *Cluster) {
 	kind := an.Group().Program
 	p := Programs[kind]
 	if an.AssumesElectionTimeout() {
 		an.ElectionTimeout = p.timeout
 	}
 	for _, m := range an.Members {
-		m.ownServer = kind.HasOwnServer()
+		m.nonEtcdServer = kind.HasOwnServer()
 	}
-	if p.member == "" {
+	if p.memberNoun == "" {
 		return
 	}
 	slices.SortFunc(an.Members, func(a, b *Member) int { return cmp.Compare(a.ID, b.ID) })
 	for _, m := range an.Members {
-		m.Name, m.Numbered = fmt.Sprintf("%s %d", p.member, m.ID%reading.MemberNumbersLimit), false
+		m.Name, m.Numbered = fmt.Sprintf("%s %d", p.memberNoun, m.ID%reading.MemberNumbersLimit), false
 		if id := m.ID % reading.MemberNumbersLimit; id > 9 { // raft's lines have it in hexadecimal.
-			m.Name = fmt.Sprintf("%s %#x", p.member, id)
+			m.Name = fmt.Sprintf("%s %#x", p.memberNoun, id)
 		}
 		if len(m.Facts) > 0 && kind == record.Cockroach {
 			if node := an.Logs.Streams[m.Facts[0].Stream].Writer; IsName(node) {

@@ -34,7 +34,7 @@ func isPartOfRemoval(an *Cluster, f *fact.Fact) bool {
 		if !isNear(m, an.GracePeriod()) {
 			return false
 		}
-		p := m.processUntil(an.TimeOf(f))
+		p := m.processAtOrAfter(an.TimeOf(f))
 		return p != nil && p.From < an.RemovedAt(m)
 	case cause.RemovedPeerCalls:
 		return slices.ContainsFunc(an.Members, func(m *Member) bool { return (f.Peer == 0 || f.Peer == m.ID) && isNear(m, an.ElectionTimeout) })

@@ -29,8 +29,8 @@ func (s *survey) findLifelines() {
 		slices.SortStableFunc(l.processes, func(a, b reading.Process) int { return cmp.Compare(a.From, b.From) })
 		joined := reading.JoinProcesses(l.processes, func(_, _ record.Time) bool { return false })
 		from := s.logs.Streams[joined[0].Stream]
-		for _, an := range s.candidates(reading.Origin{File: from.File, Stream: from.Index}) {
-			own := slices.DeleteFunc(slices.Clone(joined), func(p reading.Process) bool { return !mayOwn(an, p.From) })
+		for _, an := range s.possibleClusters(reading.Origin{File: from.File, Stream: from.Index}) {
+			own := slices.DeleteFunc(slices.Clone(joined), func(p reading.Process) bool { return !fitsLifetime(an, p.From) })
 			if len(own) > 0 {
 				an.lifelines = append(an.lifelines, &Lifeline{mixed: l.mixed, processes: own})
 			}

@@ -36,13 +36,13 @@ type savedState struct {
 	proof        *fact.Fact
 }
 
-// relapse is one member's time without data that it once had.
-type relapse struct {
-	start  *fact.Fact
-	had    savedState
-	votes  map[uint64]bool // the terms in which it voted meanwhile
-	joined bool            // it has since applied the leader's entries
-	healed bool
+// dataLoss is one member's time without data that it once had.
+type dataLoss struct {
+	start     *fact.Fact
+	had       savedState
+	votes     map[uint64]bool // the terms in which it voted meanwhile
+	joined    bool            // it has since applied the leader's entries
+	recovered bool
 }
 
 // addRollback adds a finding with a *Rollback.
@@ -50,16 +50,16 @@ func addRollback(an *Cluster) {
 	if an.Group().Program != record.Etcd || an.Has(func(f *Finding) bool { return f.ID == IDPartlyRestored || f.ID == IDNewCluster }) {
 		return
 	}
-	all := findRelapses(an)
+	all := findDataLosses(an)
 	if len(all) == 0 {
 		return
 	}
 	elected, voters := electionWithLostData(an, all)
 	an.Findings = slices.DeleteFunc(an.Findings, func(f *Finding) bool { // The restore of some members is not the cluster's origin.
-		return f.ID == IDRestored && slices.ContainsFunc(all, func(r *relapse) bool { return r.start == f.Lines[0] })
+		return f.ID == IDRestored && slices.ContainsFunc(all, func(r *dataLoss) bool { return r.start == f.Lines[0] })
 	})
-	isSettled := func(r *relapse) bool {
-		return (r.healed || an.WasRemoved(an.ByID[r.start.Member])) && (elected == nil || !r.votes[elected.Term])
+	isSettled := func(r *dataLoss) bool {
+		return (r.recovered || an.WasRemoved(an.ByID[r.start.Member])) && (elected == nil || !r.votes[elected.Term])
 	}
 	pending := slices.DeleteFunc(slices.Clone(all), isSettled)
 	if len(pending) > 0 {
@@ -80,8 +80,8 @@ func addRollback(an *Cluster) {
 		found.Over = true
 	case an.KnowsVoters && len(details.Holders) == 0:
 		found.Over, details.Outcome = true, WritesGone
-	case elected == nil && isLedWithout(an, found.Members):
-	case elected == nil && mayKeepLeader(an, found.Lines):
+	case elected == nil && hasIndependentLeader(an, found.Members):
+	case elected == nil && mayStillHaveLeader(an, found.Lines):
 		details.Outcome = WritesUnknown
 	default:
 		found.Rank, details.Outcome = cause.Blocking, WritesAtRisk
@@ -89,30 +89,30 @@ func addRollback(an *Cluster) {
 	addFinding(an, found)
 }
 
-// isLedWithout reports whether another member leads at the end, and the logs would show it if one of some members had voted for it.
-func isLedWithout(an *Cluster, members []*Member) bool {
+// hasIndependentLeader reports whether another member leads at the end, and the logs would show it if one of some members had voted for it.
+func hasIndependentLeader(an *Cluster, members []*Member) bool {
 	l := an.WorkingLeadership()
 	return l != nil && !slices.ContainsFunc(members, func(m *Member) bool {
-		return m == l.Leader || m.processUntil(l.From) == nil && absenceAt(an, m, l.From) == nil
+		return m == l.Leader || m.processAtOrAfter(l.From) == nil && absenceAt(an, m, l.From) == nil
 	})
 }
 
-// mayKeepLeader reports whether the logs leave open who leads at the end, although a leader has called the one member with these
+// mayStillHaveLeader reports whether the logs leave open who leads at the end, although a leader has called the one member with these
 // starts, or only because they are mixed.
-func mayKeepLeader(an *Cluster, starts []*fact.Fact) bool {
+func mayStillHaveLeader(an *Cluster, starts []*fact.Fact) bool {
 	if an.LacksMajority() || an.EndsLeaderless() || len(an.Shutdown) > 0 {
 		return false
 	}
-	return an.IsMixed() || len(starts) == 1 && crashAfter(an.Logs, starts[0]) != nil
+	return an.IsMixed() || len(starts) == 1 && dataLossCrash(an.Logs, starts[0]) != nil
 }
 
-// findRelapses compares each start with what earlier lines show about the member's data.
-func findRelapses(an *Cluster) (all []*relapse) {
+// findDataLosses compares each start with what earlier lines show about the member's data.
+func findDataLosses(an *Cluster) (all []*dataLoss) {
 	saved := map[fact.ID]savedState{}
 	leaders := map[fact.ID]*fact.Fact{} // the first leader that each member's current process has known
 	active := map[fact.ID]*fact.Fact{}  // the last line in which each member led, followed or voted
 	terms := map[fact.ID][]*fact.Fact{} // the lines in which each member has named its term since it started
-	open := map[fact.ID]*relapse{}
+	open := map[fact.ID]*dataLoss{}
 	save := func(id fact.ID, term uint64, proof *fact.Fact) {
 		if s := saved[id]; term > s.term || proof.Commit > s.commit {
 			saved[id] = savedState{max(s.term, term), max(s.commit, proof.Commit), proof}
@@ -122,8 +122,8 @@ func findRelapses(an *Cluster) (all []*relapse) {
 		if f.At == 0 || f.Member == 0 {
 			continue
 		}
-		if r := open[f.Member]; r != nil && r.heals(f) {
-			r.healed, open[f.Member] = true, nil
+		if r := open[f.Member]; r != nil && r.isRecoveredBy(f) {
+			r.recovered, open[f.Member] = true, nil
 		}
 		namesTerm := f.ShowsLeader() || f.IsAny(fact.BecameFollower, fact.BecameCandidate, fact.Voted)
 		if namesTerm && !f.PreVote && f.Term > 1 { // Term 1 has no leader, and so no writes.
@@ -135,7 +135,7 @@ func findRelapses(an *Cluster) (all []*relapse) {
 				save(f.Member, line.Term, line)
 			}
 			if had := lostState(an, f, saved[f.Member], active[f.Member]); had.proof != nil && open[f.Member] == nil {
-				open[f.Member] = &relapse{start: f, had: had, votes: map[uint64]bool{}}
+				open[f.Member] = &dataLoss{start: f, had: had, votes: map[uint64]bool{}}
 				all, saved[f.Member] = append(all, open[f.Member]), savedState{}
 			}
 			leaders[f.Member], active[f.Member], terms[f.Member] = nil, nil, nil
@@ -168,7 +168,7 @@ func lostTerm(an *Cluster, start *fact.Fact, lines []*fact.Fact) *fact.Fact {
 		return nil
 	}
 	m, due := an.ByID[start.Member], lines[i].At+saveDelayMax
-	p := m.processUntil(lines[i].At)
+	p := m.processAtOrAfter(lines[i].At)
 	hasLogged := p != nil && due < p.To && p.To < start.At
 	a := First(an.AbsencesStartingIn(lines[i].At-saveDelayMax, start.At), func(a *Absence) bool { return a.Member == m })
 	isEndSeen := a != nil && a.seenBreak && a.Disconnect.Fault != fact.FaultTimeout // A healthy member may log nothing for hours.
@@ -188,13 +188,13 @@ func lostState(an *Cluster, start *fact.Fact, saved savedState, active *fact.Fac
 		}
 	}
 	if start.Term >= saved.term && start.Last.Index >= saved.commit {
-		saved.proof = crashAfter(an.Logs, start)
+		saved.proof = dataLossCrash(an.Logs, start)
 	}
 	return saved
 }
 
-// crashAfter returns the line with which a process ends soon after its start because a leader counts on entries that it lacks, or nil.
-func crashAfter(logs *reading.Logs, start *fact.Fact) *fact.Fact {
+// dataLossCrash returns the line with which a process ends soon after its start because a leader counts on entries that it lacks, or nil.
+func dataLossCrash(logs *reading.Logs, start *fact.Fact) *fact.Fact {
 	f := logs.ProcessOf(start).Cause
 	if f == nil || logs.Streams[start.Stream].Mixed || f.At-start.At > reading.SilenceMax {
 		return nil
@@ -205,9 +205,9 @@ func crashAfter(logs *reading.Logs, start *fact.Fact) *fact.Fact {
 	return f
 }
 
-// heals reports whether a member's line shows that it has its data again, from the leader or from its old folder. Catching up doesn't
+// isRecoveredBy reports whether a member's line shows that it has its data again, from the leader or from its old folder. Catching up doesn't
 // cure a restored member: it applies the leader's entries to a database that already has some of them.
-func (r *relapse) heals(f *fact.Fact) bool {
+func (r *dataLoss) isRecoveredBy(f *fact.Fact) bool {
 	r.joined = r.joined || f.Kind == fact.Published
 	isLevel := f.Last.Term >= max(r.had.term, r.start.Last.Term+1) && f.Last.Index >= r.had.commit
 	if r.start.IsRestoredStart() {
@@ -230,7 +230,7 @@ func voterOf(f *fact.Fact) fact.ID {
 
 // electionWithLostData returns the first leadership for which a member voted without its data, and those who voted for it. It skips
 // one for which the intact members are known to have been enough.
-func electionWithLostData(an *Cluster, all []*relapse) (*Leadership, []*Member) {
+func electionWithLostData(an *Cluster, all []*dataLoss) (*Leadership, []*Member) {
 	for _, l := range an.Leaderships {
 		voters := []*Member{l.Leader}
 		if c := an.WinningCandidacy(l); c != nil {
@@ -239,13 +239,13 @@ func electionWithLostData(an *Cluster, all []*relapse) (*Leadership, []*Member) 
 			}
 		}
 		for _, f := range FactsBetween(an.Facts, l.From-an.ElectionTimeout, l.From+an.ElectionTimeout) {
-			hasNothingNewer := f.Kind == fact.RefusedVote && f.Peer == l.Leader.ID && f.Term == l.Term && !f.Last.Newer(f.PeerLast)
-			if m := an.ByID[f.Member]; hasNothingNewer && m != nil && !slices.Contains(voters, m) { // It had only voted for another.
+			hasNoNewerEntry := f.Kind == fact.RefusedVote && f.Peer == l.Leader.ID && f.Term == l.Term && !f.Last.Newer(f.PeerLast)
+			if m := an.ByID[f.Member]; hasNoNewerEntry && m != nil && !slices.Contains(voters, m) { // It had only voted for another.
 				voters = append(voters, m)
 			}
 		}
 		intact := slices.DeleteFunc(slices.Clone(voters), func(m *Member) bool {
-			return slices.ContainsFunc(all, func(r *relapse) bool { return r.start.Member == m.ID && r.votes[l.Term] })
+			return slices.ContainsFunc(all, func(r *dataLoss) bool { return r.start.Member == m.ID && r.votes[l.Term] })
 		})
 		if len(intact) < len(voters) && (!an.KnowsVoters || len(intact) < an.MembershipAt(l.From).Quorum()) {
 			return l, voters

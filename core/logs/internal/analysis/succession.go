@@ -49,7 +49,7 @@ func isReplacedBy(old, next *Cluster) bool {
 		if old.WasRemoved(m) {
 			continue // It is free to join any cluster.
 		}
-		if slices.ContainsFunc(next.Members, m.goesOnAs) {
+		if slices.ContainsFunc(next.Members, m.continuesAs) {
 			moved++
 		} else if n := len(m.Processes); n > 0 && m.Processes[n-1].To > next.Start {
 			staying++
@@ -71,8 +71,8 @@ func survivesRestore(old, next *Cluster) bool {
 	return hasSplitOff(old, next) || slices.ContainsFunc(next.Facts, keptID)
 }
 
-// goesOnAs reports whether a member of another cluster is the same server, later.
-func (m *Member) goesOnAs(next *Member) bool {
+// continuesAs reports whether a member of another cluster is the same server, later.
+func (m *Member) continuesAs(next *Member) bool {
 	hasRun := slices.ContainsFunc(next.Facts, func(f *fact.Fact) bool { return f.Kind.IsFromRaft() }) // A start without data asks any peer for its cluster.
 	if !hasRun || len(m.Processes) == 0 || len(next.Processes) == 0 || m.Processes[len(m.Processes)-1].To >= next.Processes[0].From {
 		return false
@@ -107,13 +107,13 @@ func areSiblings(a, b *Cluster) bool {
 func hasSplitOff(old, next *Cluster) bool {
 	hasMoved := func(m *Member) bool {
 		isFree := old.WasRemoved(m) && !old.MembershipAt(old.End).IsForced()
-		return !isFree && slices.ContainsFunc(next.Members, m.goesOnAs)
+		return !isFree && slices.ContainsFunc(next.Members, m.continuesAs)
 	}
 	return slices.ContainsFunc(next.Facts, (*fact.Fact).IsRestoredStart) && slices.ContainsFunc(old.Members, hasMoved)
 }
 
-// mayOwn reports whether a line without an id can be the cluster's, as far as its time shows.
-func mayOwn(an *Cluster, at record.Time) bool {
+// fitsLifetime reports whether a line without an id can be the cluster's, as far as its time shows.
+func fitsLifetime(an *Cluster, at record.Time) bool {
 	isEarlier := an.predecessor != nil && at > 0 && at <= an.predecessor.End && at < an.Start
 	isLater := an.Successor != nil && at >= an.Successor.Start && at > an.End
 	return !isEarlier && !isLater

@@ -14,8 +14,8 @@ type survey struct {
 	clusters []*Cluster
 	orphans  []*fact.Fact // the facts that belong to no known cluster
 
-	ofEtcd     []bool                          // for each file, whether etcd wrote it
-	candidates func(reading.Origin) []*Cluster // see clustersByOrigin
+	ofEtcd           []bool                          // for each file, whether etcd wrote it
+	possibleClusters func(reading.Origin) []*Cluster // see clustersByOrigin
 }
 
 // Analyse returns the clusters in finished logs that are worth a report, sorted by time.
@@ -31,7 +31,7 @@ func Analyse(logs *reading.Logs) (all []*Cluster) {
 	})
 	s.ensureReport()
 	s.findRelatives()
-	s.candidates = s.clustersByOrigin()
+	s.possibleClusters = s.clustersByOrigin()
 	s.findLifelines()
 	s.findUnexplained()
 	s.findSigns()

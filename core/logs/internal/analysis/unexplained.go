@@ -41,7 +41,7 @@ func (u *unexplainedLines) Sorted() []*reading.TemplateCount {
 func (s *survey) findUnexplained() {
 	warnings := &s.logs.Warnings
 	for _, from := range s.logs.Streams {
-		for _, an := range s.candidates(reading.Origin{File: from.File, Stream: from.Index}) {
+		for _, an := range s.possibleClusters(reading.Origin{File: from.File, Stream: from.Index}) {
 			noteMixing(an, from) // Its warnings count here, even if it has no other facts.
 		}
 	}
@@ -51,14 +51,14 @@ func (s *survey) findUnexplained() {
 		if !s.ofEtcd[key.File] && !mayBeCrash {
 			continue // The file is not a log of etcd, and the report says so.
 		}
-		for _, an := range s.candidates(key.Origin) {
-			if an.predecessor == nil || mayOwn(an, s.logs.StartBefore(reading.Position{File: key.File, Line: t.LastLine})) {
+		for _, an := range s.possibleClusters(key.Origin) {
+			if an.predecessor == nil || fitsLifetime(an, s.logs.StartBefore(reading.Position{File: key.File, Line: t.LastLine})) {
 				an.Unexplained.add(&t.Template, t.Count, t.Positions...)
 			}
 		}
 	}
 	for from, count := range warnings.Dropped {
-		for _, an := range s.candidates(from) {
+		for _, an := range s.possibleClusters(from) {
 			if s.ofEtcd[from.File] {
 				an.Unexplained.Dropped += count
 			}
@@ -90,8 +90,8 @@ func (s *survey) findSigns() {
 		}
 	}
 	for _, f := range orphans {
-		for _, an := range s.candidates(reading.Origin{File: r.Streams[f.Stream].File, Stream: f.Stream}) {
-			if !mayOwn(an, f.At) {
+		for _, an := range s.possibleClusters(reading.Origin{File: r.Streams[f.Stream].File, Stream: f.Stream}) {
+			if !fitsLifetime(an, f.At) {
 				continue
 			}
 			if f.Template > 0 || f.Sign > 0 {
