@@ -15,18 +15,18 @@ type Absence struct {
 	Ending   ending
 
 	Returned     bool // the member came back before the end of the logs
-	EndedEarlier bool // no log covers the return, so the member came back at some time before to
+	EndedEarlier bool // no log covers the return, so the member came back at some time before To
 	seenBreak    bool // a peer logged the moment at which its connection broke
 
-	Exit           *fact.Fact // the member's own line about its end; nil if it has none
+	Exit           *fact.Fact // the line in which the member logged its exit; nil if there is none
 	Last           *fact.Fact // the last fact in the member's own log; nil if that log does not cover the stop
 	Disconnect     *fact.Fact // the first line in which a peer reports a broken connection to the member
 	Fault          *fact.Fact // the line that best shows the kind of failure
-	lastLossReport *fact.Fact // the last line in which a peer misses the member
+	lastLossReport *fact.Fact // the last line in which a peer fails to reach the member
 	Contact        *fact.Fact // the line in which a peer hears from the member again
 }
 
-// ending is how an absence came about.
+// ending says how the member's process ended, or why the member was unreachable.
 type ending uint8
 
 const (
@@ -36,7 +36,7 @@ const (
 	EndFailedStart                // it ended with an error before its raft node ran
 	EndRemoval                    // it shut down because the member had just been removed
 	EndClosing                    // it logged that it shuts down, but not why
-	EndOrderly                    // its peers saw it close its connections in good order
+	EndOrderly                    // its peers saw it close its connections gracefully
 	EndSudden                     // it ended without shutting down
 	EndSilence                    // connections only timed out, so it may have been cut off, frozen or powered off
 	EndNeverReached               // like EndSilence, and no line shows the member running before
@@ -46,13 +46,13 @@ const (
 // Failed reports whether the process ended with an error.
 func (a *Absence) Failed() bool { return a.Ending == EndError || a.Ending == EndFailedStart }
 
-// TimedOut reports whether connections only timed out, so that the process may have gone on.
+// TimedOut reports whether connections only timed out, so that the process may still have been running.
 func (a *Absence) TimedOut() bool { return a.Ending == EndSilence || a.Ending == EndNeverReached }
 
 // Unseen reports whether the member may never have run.
 func (a *Absence) Unseen() bool { return a.Ending == EndNeverReached || a.Ending == EndNeverRan }
 
-// IsGraceful reports whether the process shut down in good order, as it does when it is told to.
+// IsGraceful reports whether the process shut down gracefully.
 func (a *Absence) IsGraceful() bool {
 	return slices.Contains([]ending{EndSignal, EndRemoval, EndClosing, EndOrderly}, a.Ending)
 }
@@ -66,14 +66,14 @@ func (a *Absence) IsUnaccounted() bool {
 // process ended some time after its last line.
 func (a *Absence) HasUnknownStart() bool { return a.Disconnect == nil && a.Exit == nil }
 
-// BeganEarlier reports whether the absence began at some unknown time before from: its first sign is not a
-// connection that breaks, but an attempt to use one.
+// BeganEarlier reports whether the absence began at some unknown time before From: no peer logged the moment at which
+// its connection broke, only a later attempt that failed.
 func (a *Absence) BeganEarlier() bool { return a.Disconnect != nil && !a.seenBreak && a.Exit == nil }
 
 // StopEvidence returns the line that best shows that the process ended.
 func (a *Absence) StopEvidence() *fact.Fact { return cmp.Or(a.Exit, a.Disconnect, a.Last) }
 
-// provenEnd returns the time until which the member was away for certain.
+// provenEnd returns the time until which the member was certainly absent.
 func (a *Absence) provenEnd() record.Time {
 	switch {
 	case !a.EndedEarlier:
@@ -152,12 +152,13 @@ func (an *Cluster) FirstLeaderFact(m *Member, after record.Time) *fact.Fact {
 	return First(FactsBetween(m.Facts, after, an.End), (*fact.Fact).ShowsLeader)
 }
 
-// IsPlanned reports whether a member shut down in good order, and then came back, was removed, or ended the logs.
+// IsPlanned reports whether an absence looks intended: a graceful restart, a part of the shutdown at the end of the
+// logs, or the stop of a member that was removed.
 func (an *Cluster) IsPlanned(a *Absence) bool {
 	switch {
 	case a.Returned && a.Ending == EndSignal:
 		return true
-	case a.Returned && a.IsGraceful(): // Only its peers' logs can show a restart loop then.
+	case a.Returned && a.IsGraceful(): // No signal was logged, so the stop may be part of a restart loop.
 		return !isInRestartLoop(an, a)
 	case slices.Contains(an.Shutdown, a):
 		return true

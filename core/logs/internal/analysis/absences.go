@@ -11,8 +11,8 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// collectPeerReports collects the other members' lines about their connections to each member. It
-// ignores a process that is shutting down, which reports all its peers as lost, and failures that are no sign of an absence.
+// collectPeerReports fills in Member.peerReports. It ignores the lines of a process that is shutting down, which
+// reports all its peers as lost, and connection errors that don't suggest that the peer is down.
 func collectPeerReports(an *Cluster) {
 	stopping, removed := map[fact.ID]bool{}, removalTimes(an)
 	for _, f := range an.Facts {
@@ -32,8 +32,8 @@ func collectPeerReports(an *Cluster) {
 	}
 }
 
-// removalTimes returns when members first logged that they were removed. Their peers close all connections to them, which they may
-// notice a moment earlier.
+// removalTimes returns when each member first logged that it was removed. Its peers close their connections to it, so
+// it may report them as lost shortly before that time.
 func removalTimes(an *Cluster) map[fact.ID]record.Time {
 	times := map[fact.ID]record.Time{}
 	for _, f := range slices.Backward(an.Facts) {
@@ -52,7 +52,7 @@ func isConnectionLoss(f *fact.Fact) bool {
 	case fact.FaultRefused, fact.FaultTimeout:
 		return f.IsBreak() || f.Kind == fact.Unreachable
 	}
-	return f.IsBreak() // A new connection is also closed if only one side speaks TLS.
+	return f.IsBreak() // A new connection that is closed proves nothing: only one side may be using TLS.
 }
 
 // isContact reports whether a fact proves that its peer was reachable: a connection was established or a
@@ -72,7 +72,7 @@ func isLostToAllPeers(an *Cluster, a *Absence) bool {
 			continue
 		}
 		reportsLoss, others := false, map[fact.ID]bool{}
-		alone := false // it stands for election and hears nothing
+		alone := false // m is campaigning, and has heard from nobody
 		for _, f := range FactsBetween(m.Facts, a.From-an.GracePeriod(), a.To) {
 			if f.At < a.To-an.ElectionTimeout {
 				alone = (alone || f.Kind == fact.AskedForVote) && !(isContact(f) && f.Peer != m.ID)
@@ -111,7 +111,7 @@ func findAbsences(an *Cluster) {
 		for i, p := range m.Processes[:len(m.Processes)-1] {
 			next := m.Processes[i+1]
 			if p.To == 0 && next.From > 0 {
-				continue // Only lines without a time are left of this process.
+				continue // This process has only lines without a timestamp.
 			}
 			a := absenceAfter(an, m, p, max(p.To, next.From)) // the clock may have been set back
 			a.Returned, a.EndedEarlier = true, !next.HasStart
@@ -128,15 +128,15 @@ func findAbsences(an *Cluster) {
 	slices.SortStableFunc(an.Absences, func(a, b *Absence) int { return cmp.Compare(a.From, b.From) })
 }
 
-// isUninterrupted reports whether one log has both a process and the settings of the next, so that nothing between them is cut off or
-// filtered out.
+// isUninterrupted reports whether the log is complete between two processes: the same stream shows p running and the
+// startup settings of next. A shutdown message of p can then not have been cut off or filtered out.
 func isUninterrupted(an *Cluster, p, next reading.Process) bool {
 	isWatched := p.HasStart || p.To-p.From > an.GracePeriod()
 	return isWatched && next.Stream == p.Stream && next.Name != ""
 }
 
-// noteCrash notes that a process ended without a word. A program with its own server may have announced its end in words that this
-// package does not know.
+// noteCrash records that the process crashed, since it logged no exit. It does nothing for programs that don't use
+// etcd's server, because this package may not know their shutdown messages.
 func (a *Absence) noteCrash() {
 	if !a.Member.nonEtcdServer {
 		a.Ending = EndSudden
@@ -163,8 +163,10 @@ func findAbsencesAfterLog(an *Cluster, m *Member) {
 	}
 }
 
-// isDialledAtOldURL reports whether a process calls its peers, while they are refused at an address that it doesn't advertise. The
-// flag alone proves nothing, because etcd ignores it after the first start. If the process had stopped, its streams would have broken.
+// isDialledAtOldURL reports whether a process is running under a new peer URL: it connects to its peers, but their
+// connections to its registered address are refused. A different advertised URL alone proves nothing, because etcd
+// ignores that flag after the first start. If the process had simply stopped, its established connections would have
+// broken too.
 func isDialledAtOldURL(an *Cluster, m *Member, p reading.Process) bool {
 	isAdvertised := func(address string) bool { return strings.Contains(p.Settings.PeerURLs+",", "//"+address+",") }
 	reports := FactsBetween(m.peerReports, p.From, an.End)
@@ -227,7 +229,7 @@ func absenceAfter(an *Cluster, m *Member, p reading.Process, to record.Time) *Ab
 	return a
 }
 
-// inferEnding finds out from the peers' reports about an absence, which begin with a.Disconnect, how the member failed.
+// inferEnding infers from the peer reports how the member failed. The reports must begin with a.Disconnect.
 func (a *Absence) inferEnding(reports []*fact.Fact, electionTimeout record.Time) {
 	var early []fact.Fault // how the connections broke at the beginning
 	for _, f := range reports {
@@ -235,7 +237,7 @@ func (a *Absence) inferEnding(reports []*fact.Fact, electionTimeout record.Time)
 			break
 		}
 		if f.Fault == fact.FaultEnded && a.Fault == nil && a.Disconnect.Fault == fact.FaultTimeout {
-			continue // After a silence, this shows a process that runs and drops an old connection.
+			continue // After a timeout, a graceful close only means that a running process dropped a stale connection.
 		}
 		if a.lastLossReport = f; stopEvidenceStrength(f) > stopEvidenceStrength(a.Fault) {
 			a.Fault = f
@@ -307,7 +309,8 @@ func isLateStart(an *Cluster, a *Absence) bool {
 	return a.Unseen() && a.Member.isNew && joinedSoon
 }
 
-// isDoubtfulSilence reports whether the reports about a member that did not answer are too little to call it absent.
+// isDoubtfulSilence reports whether an absence rests on timeouts that are too weak as evidence, for example because
+// they were brief or some peers still reached the member.
 func isDoubtfulSilence(an *Cluster, a *Absence, reports []*fact.Fact) bool {
 	if !a.TimedOut() {
 		return false
@@ -324,15 +327,16 @@ func (a *Absence) isReconnection() bool {
 	return a.Contact != nil || !a.Returned && a.Ending == EndOrderly
 }
 
-// showsReturn reports whether a contact shows the moment at which a member came back, which had been away since a time. It doesn't
-// if its writer has only just started, or if lines are missing that would show that.
+// showsReturn reports whether a contact marks the moment at which a member, absent from the time since, came back. The
+// member may have been back earlier if the peer that logged the contact had only just started, or if that peer's log is
+// filtered.
 func showsReturn(an *Cluster, contact *fact.Fact, since record.Time) bool {
 	m, at := an.ByID[contact.Member], contact.At
 	if m == nil || len(m.Processes) == 0 {
 		return !an.IsMixed() || showsReturnWithoutWriter(an, contact)
 	}
 	if contact.Kind == fact.Connected && !slices.ContainsFunc(FactsBetween(m.Facts, at-record.Second, at+record.Second), func(f *fact.Fact) bool { return f.Kind == fact.PeerActive }) {
-		return false // etcd 3.4 logs connections as warnings, and the rest has been filtered out
+		return false // The log has only warnings: etcd 3.4 logs new connections at that level.
 	}
 	p := m.processAtOrAfter(at)
 	return p != nil && (p.From <= since+an.ElectionTimeout || p.From < at-startupMax)
@@ -347,8 +351,8 @@ func ranBefore(an *Cluster, m *Member, at record.Time) bool {
 		slices.ContainsFunc(an.Leaderships, func(r *Leadership) bool { return r.Leader == m && r.From < at })
 }
 
-// lastFactBefore returns a member's last fact before the given time. It returns nil if there is none, or if
-// the member may then have got a stop signal: in merged logs, that line doesn't name the member.
+// lastFactBefore returns a member's last fact before the given time. It returns nil if there is none, or if a stop
+// signal at about that time may have been this member's: in a mixed stream, that line doesn't name its writer.
 func lastFactBefore(an *Cluster, m *Member, at record.Time) *fact.Fact {
 	own := FactsBetween(m.Facts, an.Start, at)
 	stray := func(f *fact.Fact) bool { return f.Kind == fact.Signal && f.Member == 0 }
@@ -358,8 +362,9 @@ func lastFactBefore(an *Cluster, m *Member, at record.Time) *fact.Fact {
 	return own[len(own)-1]
 }
 
-// showsReturnWithoutWriter is showsReturn for a line of a mixed file, which any member that has just started may have
-// written. Without a line about an active peer, the lines about starts have been filtered out, too.
+// showsReturnWithoutWriter is showsReturn for a line of a mixed stream. Any member may have written the line, so no
+// other member may have just started. A PeerActive line must be nearby, because a log that lacks those lines has been
+// filtered, and would lack the starts too.
 func showsReturnWithoutWriter(an *Cluster, contact *fact.Fact) bool {
 	near := FactsBetween(an.Facts, contact.At-startupMax, contact.At+record.Second)
 	isActive := func(f *fact.Fact) bool { return f.Kind == fact.PeerActive }

@@ -6,15 +6,15 @@ import (
 	"glassraft/core/logs/internal/fact"
 )
 
-// Addition is the addition of a voter that did not answer, and so cost the cluster its majority.
+// Addition describes a new voter that raised the quorum but did not respond, so that the cluster lost its majority.
 type Addition struct {
-	Added    *fact.Fact // the line about the new member
-	Loss     *fact.Fact // the line in which the leader stepped down, or a follower lost it
-	Voters   int        // from then on; 0 if unknown
-	Repaired *Leadership
+	Added    *fact.Fact  // the line about the new member
+	Loss     *fact.Fact  // the line in which the leader stepped down, or a follower lost it
+	Voters   int         // the number of voters after the addition; 0 if unknown
+	Repaired *Leadership // the first leadership after the loss; may be nil
 }
 
-// findQuorumBreakingAddition finds the last addition of a voter that cost the majority.
+// findQuorumBreakingAddition finds the last Addition in the logs.
 func findQuorumBreakingAddition(an *Cluster) {
 	replayed := replayedChanges(an.Facts)
 	heard := map[fact.ID]bool{}
@@ -31,7 +31,7 @@ func findQuorumBreakingAddition(an *Cluster) {
 			if !slices.Contains(now.Voters, added.Peer) {
 				voters = 0
 			}
-			// An odd number of voters needs no more votes than the even number before it.
+			// Adding a voter raises the quorum only if it makes the number of voters even.
 			if voters%2 == 0 && !slices.Contains(now.Learners, added.Peer) &&
 				!slices.ContainsFunc(an.AbsencesStartingIn(added.At, f.At), func(a *Absence) bool { return a.Member.ID != added.Peer }) {
 				an.addition = &Addition{Added: added, Loss: f, Voters: voters}

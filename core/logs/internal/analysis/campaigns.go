@@ -10,22 +10,23 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// Campaign is a series of elections or pre-votes in which one member stood, and got no majority.
+// Campaign is a series of elections or pre-votes that one member started without winning a majority.
 type Campaign struct {
 	Member   *Member
-	Attempts []*fact.Fact // one line for each
+	Attempts []*fact.Fact // one line for each attempt
 	Asked    []fact.ID    // the peers that it asked for their votes
 	From, To record.Time
 	Ended    bool       // the member found a leader, or its log goes on without more attempts
 	Found    *fact.Fact // the line in which it found a leader; may be nil
-	Silences []Silence  // what became of its requests to each peer
+	Silences []Silence  // how each peer responded to its vote requests, if at all
 }
 
 // campaignPauseMax is the longest time between two attempts of one campaign. A member tries again within two election timeouts, so
 // after a longer pause it had a leader, even if the lines about that are missing.
 const campaignPauseMax = 30 * record.Second
 
-// findCampaigns finds the campaign with which each member's log ends, and its longest other one.
+// findCampaigns finds up to two campaigns for each member: one that is still failing when its log ends, and the longest
+// one that has ended.
 func findCampaigns(an *Cluster) {
 	failed := failedConnections(an)
 	for _, m := range an.Members {
@@ -49,7 +50,8 @@ func findCampaigns(an *Cluster) {
 	}
 }
 
-// isFailing reports whether a campaign that has not ended is more than an ordinary election, which the log cuts short.
+// isFailing reports whether an unfinished campaign is really failing. Otherwise it may be an ordinary election, and the
+// log just ends before the result.
 func isFailing(an *Cluster, c *Campaign, failed []*fact.Fact) bool {
 	if len(an.Leaderships) > 0 {
 		return len(c.Attempts) > 2
@@ -65,7 +67,8 @@ func isFailing(an *Cluster, c *Campaign, failed []*fact.Fact) bool {
 // campaignsOf splits a member's attempts to be elected into campaigns.
 func campaignsOf(an *Cluster, m *Member) (all []*Campaign) {
 	var c *Campaign
-	var lines [fact.KindCount][]*fact.Fact // An excerpt may have only one of the lines that each attempt leaves.
+	// An attempt logs several kinds of lines. A filtered log may lack some, so count the most frequent kind.
+	var lines [fact.KindCount][]*fact.Fact
 	pauseMax := max(campaignPauseMax, an.silenceMax())
 	for _, f := range m.Facts {
 		switch f.Kind {
@@ -100,14 +103,15 @@ func campaignsOf(an *Cluster, m *Member) (all []*Campaign) {
 	return all
 }
 
-// Silence is what the logs show about a peer whose vote a candidate needed.
+// Silence describes what happened to the vote requests that a candidate sent to one peer. Despite the name, the peer
+// may have answered.
 type Silence struct {
 	Peer    fact.ID
 	Line    *fact.Fact // an answer to the request, or a connection that failed; nil if there is neither
 	Absence *Absence   // the peer's process had ended; may be nil
 }
 
-// silences returns what became of a candidate's requests to each peer.
+// silences returns a Silence for each of the candidate's peers. failed lists the candidate's failed connections.
 func silences(an *Cluster, c *Campaign, failed []*fact.Fact) (all []Silence) {
 	from, to := c.From-an.GracePeriod(), c.To+an.GracePeriod()
 	if c.Ended {
@@ -151,8 +155,8 @@ func detailLevel(f *fact.Fact) int {
 	return 1
 }
 
-// lastAnswer returns the last line that shows what a peer made of a candidate's latest requests, or nil. It leaves out the attempt
-// that may have won.
+// lastAnswer returns the last line that shows a peer granting, refusing or ignoring one of a candidate's latest vote
+// requests, or nil. If the campaign has ended, it skips the final attempt, which may have succeeded.
 func lastAnswer(an *Cluster, c *Campaign, peer fact.ID) (last *fact.Fact) {
 	n := len(c.Attempts)
 	from, to := c.Attempts[max(n-3, 0)].At, c.To+an.ElectionTimeout
@@ -193,15 +197,14 @@ func namesObstacle(f *fact.Fact) bool {
 	return f.Sign > 0 && f.Cause().Peers == cause.Obstructed
 }
 
-// SilenceReason is why a candidate did not get a peer's vote, as far as raft's lines and the kind of a network error say it. Rows of
-// the table of causes say more.
+// SilenceReason is why a candidate did not get a peer's vote, judging by raft's messages and the type of network error.
 type SilenceReason uint8
 
 const (
 	SilenceStopped SilenceReason = iota
 	SilenceRefused
 	SilenceTimedOut
-	SilenceObstacle // a row of the table of causes says why
+	SilenceObstacle // a known cause, such as a bad certificate, blocks the connection
 	SilenceIgnored
 	SilenceRejected
 	SilenceUnknown

@@ -16,7 +16,7 @@ type Casualty struct {
 	Name     string     // its name in etcd; may be empty
 	Line     *fact.Fact // the line that shows why
 	Settings fact.Settings
-	Repeats  bool // the process before it failed because of its data, too
+	Repeats  bool // the previous process failed with an error about its data
 }
 
 // Casualties returns the servers that cannot run when the logs end. It leaves out those about which there is any doubt.
@@ -43,14 +43,15 @@ func (an *Cluster) Casualties() (all []Casualty) {
 	return all
 }
 
-// belongsToCluster reports whether the logs show that a failed process was one of this cluster's. A name or a file proves little, because
-// other clusters often have the same.
+// belongsToCluster reports whether the logs show that a failed process belonged to this cluster. A matching member name
+// or file proves little, because different clusters often use the same names.
 func belongsToCluster(an *Cluster, p *reading.Process) bool {
 	m := an.WriterOf(p.Cause)
 	switch {
 	case hasLoggedOwnID(p) || len(an.Members) == 0:
 		return true
-	case m == nil && an.LacksMajority(): // That rules out every repair that could hit the wrong server.
+	// Less proof is needed here, because the lack of a majority rules out the repairs that could hit the wrong server.
+	case m == nil && an.LacksMajority():
 		return len(an.MembersWithoutLog()) > 0
 	case m == nil:
 		return slices.ContainsFunc(an.MissingMembers(), func(m *Member) bool { return !m.HasLog && isReportedDownDuring(m, p) })
@@ -73,15 +74,16 @@ func lastProcessWithID(m *Member, before record.Time) *reading.Process {
 	return nil
 }
 
-// hasSameAddress reports whether two processes have logged the same name, data folder, and peer or client URLs.
+// hasSameAddress reports whether two processes have logged the same name, data directory, and peer or client URLs.
 func hasSameAddress(a, b *reading.Process) bool {
 	x, y := a.Settings, b.Settings
 	sharesURLs := x.PeerURLs != "" && x.PeerURLs == y.PeerURLs || x.ClientURLs != "" && x.ClientURLs == y.ClientURLs
 	return a.Name == b.Name && x.DataDir == y.DataDir && sharesURLs
 }
 
-// hasLoggedOwnID reports whether a process has logged its id. Without the lines of a start, a failed one can look like the end of the
-// process before it.
+// hasLoggedOwnID reports whether a process has logged its member id. If startup lines are missing, a failed start can
+// look like the end of the previous process. So it returns false for an error that is typical of a start, unless the
+// log shows that the process had just started.
 func hasLoggedOwnID(p *reading.Process) bool {
 	if p.Cause != nil && (p.Cause.Cause().AtStart || p.Cause.Cause().ProvesPeer) && !hasJustStarted(p) {
 		return false
@@ -91,13 +93,15 @@ func hasLoggedOwnID(p *reading.Process) bool {
 
 func hasJustStarted(p *reading.Process) bool { return p.HasStart && p.To-p.From < reading.SilenceMax }
 
-// isReportedDownDuring reports whether the last word of a member's peers is that they miss it, at about the time of a process.
+// isReportedDownDuring reports whether the last peer report about a member is a connection loss, at about the time when
+// p ended.
 func isReportedDownDuring(m *Member, p *reading.Process) bool {
 	n := len(m.peerReports)
 	return n > 0 && isConnectionLoss(m.peerReports[n-1]) && (m.peerReports[n-1].At-p.To).Abs() < reading.SilenceMax
 }
 
-// isStillDown reports whether no line shows that a server has run, or has been replaced, since a process of it failed.
+// isStillDown reports whether the server of a failed process has neither run again nor been replaced, as far as the
+// logs show.
 func isStillDown(an *Cluster, p *reading.Process) bool {
 	isCurrent := an.Has(func(f *Finding) bool { return f.Row == p.Cause.Cause() })
 	if !isCurrent || hasRestarted(an, []*fact.Fact{p.Cause}) || hasLaterProcess(an, p) {
@@ -132,7 +136,7 @@ func hasLaterProcess(an *Cluster, p *reading.Process) bool {
 	return false
 }
 
-// clockOffsetOf returns what has been subtracted from the times of a member's process.
+// clockOffsetOf returns the offset that alignClocks has subtracted from the times of a process's member.
 func clockOffsetOf(an *Cluster, p *reading.Process) record.Time {
 	if m := an.ByID[p.Member]; m != nil {
 		return m.ClockOffset

@@ -12,7 +12,7 @@ import (
 // Cluster holds the facts of one cluster and everything that is inferred from them.
 type Cluster struct {
 	Logs       *reading.Logs
-	Neighbours []*Cluster // all clusters in the same logs, with this one
+	Neighbours []*Cluster // all clusters in the same logs, including this one
 	Members    []*Member  // sorted by name
 	ByID       map[fact.ID]*Member
 	Facts      []*fact.Fact // sorted by time
@@ -21,19 +21,20 @@ type Cluster struct {
 	Start      record.Time  // the time of the first fact
 	End        record.Time  // the time of the last line
 
-	MixedFiles []int // the files that hide who wrote some of their lines, as indexes in Logs.Files
-	HidesStops bool  // such a line shows the end of a process
+	MixedFiles []int // the files with lines whose writer is unknown, as indexes in Logs.Files
+	HidesStops bool  // one of those lines shows a process exiting
 
-	Successor   *Cluster   // the cluster in which its members went on, so that this one no longer runs; may be nil
+	Successor   *Cluster   // the cluster that replaced this one, as after a restore; may be nil
 	predecessor *Cluster   // the last cluster that this one has replaced; may be nil
-	siblings    []*Cluster // the clusters that run next to it, although they should be one
-	survivor    *Cluster   // the cluster that still has a leader, although some of its members were restored into this one; may be nil
+	siblings    []*Cluster // the clusters that run alongside this one, but should be one cluster with it
+	survivor    *Cluster   // a working cluster, some of whose members were restored into this one; may be nil
 
-	GroupRank        int // the place of a raft group among those of its logs, the most troubled first; 0 for a cluster of etcd
-	OmittedGroups    int // of the first group: the number of groups without a report
-	LeaderlessGroups int // how many of those end with a campaign
+	// For programs with many raft groups, such as CockroachDB, each group is a Cluster; see selectGroups.
+	GroupRank        int // 1 for the group with the worst problems; 0 for an etcd cluster
+	OmittedGroups    int // the number of groups that get no report; set only in the first group
+	LeaderlessGroups int // how many of the omitted groups are still campaigning when the logs end
 
-	ElectionTimeout record.Time // the one that the logs state last, or else the program's default
+	ElectionTimeout record.Time // the last value in the logs, or else the program's default
 	Zone            record.Time // the offset of the logs' times from UTC
 	Zoned           bool        // the logs state their time zone
 
@@ -56,12 +57,12 @@ type Cluster struct {
 	lifelines    []*Lifeline
 	Unattributed []*fact.Fact // the facts of writers without an id that may belong to this cluster
 
-	Signs       []*fact.Fact // the lines that show a known cause, and that nothing above accounts for
+	Signs       []*fact.Fact // the lines that show a known cause, and that no incident explains
 	Unexplained unexplainedLines
-	isExcerpt   bool // the cluster gets a report only because etcd wrote the lines
+	isExcerpt   bool // there are hardly any facts, but ensureReport wants a report anyway
 
 	Findings []*Finding // the most important first
-	Causes   []string   // their ids, with those of the main findings first
+	Causes   []string   // the ids of the findings, those of the main findings first
 }
 
 // inferEvents infers what happened in the cluster. Each step builds on the earlier ones.
@@ -125,10 +126,10 @@ func addFact(an *Cluster, f *fact.Fact) {
 	}
 }
 
-// mentionedBy returns the members that a fact is about, besides its writer. Some may be 0.
+// mentionedBy returns the members that a fact is about, besides its writer. Some of the ids may be 0.
 func mentionedBy(f *fact.Fact) []fact.ID {
 	if f.Kind == fact.ChangedLeader {
-		return []fact.ID{f.Peer, f.Other} // No other line may name the old leader.
+		return []fact.ID{f.Peer, f.Other} // This may be the only line that names the old leader.
 	}
 	return slices.Concat([]fact.ID{f.Peer}, f.Voters, f.Learners)
 }
@@ -161,7 +162,7 @@ func sliceBetween[E any, K record.Time | uint64](all []E, from, to K, keyOf func
 	return all[first:max(first, last)]
 }
 
-// First returns the first element that fits, or nil.
+// First returns the first element for which fits is true, or nil.
 func First[E any](all []*E, fits func(*E) bool) *E {
 	if i := slices.IndexFunc(all, fits); i >= 0 {
 		return all[i]
@@ -169,7 +170,7 @@ func First[E any](all []*E, fits func(*E) bool) *E {
 	return nil
 }
 
-// lastOf returns the last element that fits, or nil.
+// lastOf returns the last element for which fits is true, or nil.
 func lastOf[E any](all []*E, fits func(*E) bool) *E {
 	for _, e := range slices.Backward(all) {
 		if fits(e) {
@@ -187,7 +188,7 @@ func Map[E, R any](all []E, convert func(E) R) (results []R) {
 	return results
 }
 
-// Filter returns a new list of the elements that fit.
+// Filter returns a new slice of the elements for which fits is true.
 func Filter[E any](all []E, fits func(E) bool) (kept []E) {
 	for _, e := range all {
 		if fits(e) {
@@ -197,7 +198,7 @@ func Filter[E any](all []E, fits func(E) bool) (kept []E) {
 	return kept
 }
 
-// sortFacts sorts the facts and processes by time, and sets start and end. The clocks must have been aligned.
+// sortFacts sorts the facts and processes by time, and sets Start and End. The clocks must have been aligned.
 func sortFacts(an *Cluster) {
 	order := an.Logs.FileOrder()
 	byTime := func(a, b *fact.Fact) int {

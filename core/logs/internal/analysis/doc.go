@@ -1,62 +1,88 @@
-// Package analysis infers what happened in each cluster from the facts of its logs. Its results are values: it writes no sentence and
-// gives no advice.
-//
-// Read survey.go first, which sorts the facts into clusters. cluster.go then lists the steps for one of them, from aligning clocks to
-// finding elections, absences and periods without a leader. findings.go turns these and the known causes into a ranked list of troubles.
+// Package analysis infers what happened in each etcd cluster from the logs of its members, and ranks the problems that
+// it finds. It returns only data: other packages write the report and the advice.
 //
 //	for _, d := range analysis.Analyse(&logs) {
 //		fmt.Println(d.Causes)
 //	}
 //
-// # The verdict
+// Read survey.go first, which splits the input into clusters. For each [Cluster] (called an in the code), inferEvents
+// then reconstructs elections, absences and gaps, and diagnose turns them into a ranked list of findings.
 //
-// A member that cannot start comes first, then members that cannot talk to each other, a lost majority, a lost leader, and a
-// cluster that is slow or has no voter to spare. A trouble that has ended comes after those that go on, and one that only follows
-// from another is left to the evidence.
+// # Terms
 //
-// A trouble counts as ended if the member has since joined its cluster or been removed, the connection has since worked, the
-// alarm was cleared, or the log goes on for ten minutes without it and shows no lasting effect. The report then gives no advice
-// that destroys data. It says when the last sign was, and not that the trouble is over.
-// An alarm can stay on without a line, so for an old one the advice is to check that first.
+//   - A log is a server's text output, not the Raft log. The writer of a line is the member that logged it.
+//   - A fact is a parsed log line; comments also call it a line. Secondary facts are harmless lines and symptoms.
+//   - A stream is a part of a file with one host, pod or container in its line prefix, usually one member's log. It is
+//     mixed if several members wrote it, so that a line without a member id can't be attributed.
+//   - A process is one run of etcd, from start to exit.
+//   - A known cause is a row of the table in package cause, such as "database full". A sign is a line that matches a
+//     row.
+//   - A peer report is another member's line about its connection to a member. It shows either a connection loss or a
+//     contact, which is a new connection or a received message.
+//   - An [Absence] is a period in which a member was down or unreachable.
+//   - A gap ([LeaderGap]) is a period in which the cluster had no working leader. A [LeaderlessPeriod] is one in which
+//     a single member knew no leader. The member was isolated if the others still had a leader.
+//   - An incident is an event such as an absence, a gap or a restart, which can explain the warnings around it.
+//   - A [Candidacy] is one attempt to be elected. A [Campaign] is a series of attempts that failed.
+//   - A [Finding] is a diagnosed problem. It is ongoing unless it is marked Over.
+//   - A first start is a start in term 0, that is, with an empty data directory. A restored member has started from the
+//     output of "etcdutl snapshot restore". A forced restart is a start with --force-new-cluster.
 //
-// Removing a running member is no trouble, but starting it again is. A wrong cluster id or certificate counts as a stranger's
-// while all members work. Keys, user names and flags that etcd repeats show no cause, and neither does a note beside the logs.
+// # How findings are ranked
 //
-// Without a majority, a leader keeps its place for another election timeout or two, but no write can succeed. So the report says
-// "no write could succeed" and counts from the moment when the cluster lost its majority.
+// A member that cannot start comes first, then members that cannot talk to each other, a lost majority, a lost leader,
+// and a cluster that is slow or has no voter to spare. Problems that have ended come after ongoing ones. A problem that
+// is only a consequence of another is left out of the report's summary.
 //
-// # How a member ended
+// A problem counts as ended if the member has since joined its cluster or been removed, the connection has since
+// worked, the alarm was cleared, or the log continues for ten minutes without the problem or any lasting effect. The
+// report then gives no advice that destroys data. If the messages have merely stopped, it says when the last one was
+// logged, and doesn't claim that the problem is over. An alarm can stay active without being logged, so the advice for
+// an old alarm is to check it first.
 //
-//   - stopped suddenly: its log ends without a word, and connections to it break ("unexpected EOF").
-//   - shut down: it closed its connections in good order ("EOF"), and the line about a signal is missing.
-//   - stopped: connections to it break, and its own log of that time is missing or filtered.
-//   - ended with an error: the first fatal error of its process, or the line that says that it was removed, unless it was running
-//     at its removal.
-//   - was told to stop: "received signal"
-//   - handed over on purpose, which is no trouble: "starts to transfer leadership", or probably, a vote without a pre-vote where
-//     pre-vote is on.
+// Removing a running member is not a problem, but starting it again is. While all members work, a wrong cluster id or
+// certificate is blamed on a process outside the cluster. An error phrase is not a sign if it is part of a key, user
+// name or flag that etcd echoes, or of a person's notes that came with the logs.
 //
-// # What a part of the logs can prove
+// Without a majority, a leader stays in its role for another election timeout or two, but no write can succeed. So the
+// report says "no write could succeed" and counts from the moment when the cluster lost its majority.
+//
+// # How a process ended
+//
+// The analysis distinguishes these cases:
+//
+//   - It crashed: its log ends without a shutdown message or an error, and connections to it break ("unexpected EOF").
+//   - It shut down: it closed its connections gracefully ("EOF"), but no line shows a signal.
+//   - It stopped in an unknown way: connections to it break, and its own log of that time is missing or filtered.
+//   - It failed: it logged a fatal error, or found at startup that its member had been removed.
+//   - It was told to stop: it logged "received signal".
+//
+// A leadership transfer is not a problem. It is recognised by "starts to transfer leadership" or, with less certainty,
+// by an election that skips the pre-vote although PreVote is on.
+//
+// # What incomplete logs can prove
 //
 //   - A member that only ever refuses connections may never have run, so it doesn't count as stopped.
-//   - Errors of TLS, DNS or the cluster id don't make a peer count as down.
-//   - If a process has the name or id of a member but another cluster id, that member counts as away, even if it elects itself.
+//   - TLS errors, DNS errors and a cluster id mismatch don't make a peer count as down.
+//   - If a process has the name or id of a member but another cluster id, that member counts as absent, even if the
+//     process elects itself.
 //   - A process that fails before it logs its id belongs to the member with its name.
-//   - Changes of the membership in the first 3 s of a log are ignored, because a starting process repeats old ones.
-//   - If all writers are told to stop within the last minute, that is a shutdown, not a lost leader or majority.
+//   - Membership changes in the first 3 s of a log are ignored, because a starting process logs old changes again.
+//   - If all members that have a log are told to stop within the last minute, that is a planned shutdown, not a lost
+//     leader or majority.
 //   - A term counts as saved if the member ran in it for more than two seconds, or if its vote reached the candidate. raft logs a
 //     vote before it saves it, so a vote just before a crash proves nothing, and neither does a pre-vote.
 //
-// If a file mixes members without naming the writer of each line, warnings that may only be symptoms count as unexplained, and
-// the end of a process is attributed to nobody.
+// In a mixed stream, warnings that may only be symptoms count as unexplained, and the exit of a process is not
+// attributed to any member.
 //
 // # Unexplained lines
 //
-// A report lists the warnings and errors that it can't explain. A line is explained if it is known to be harmless, or comes with
-// an incident, such as a broken connection while that peer is down.
+// A report lists the warnings and errors that it can't explain. A line is explained if it is known to be harmless, or
+// if an incident accounts for it, such as a broken connection while that peer is down.
 //
-// Lines that differ only in numbers, ids, addresses, paths or quoted text count as one kind, with ... where they differ. Unknown
-// lines without a level are listed, too: a Go panic, plain text among JSON, and the journal's lines up to etcd 3.4. So are dropped
-// requests and rejected connections, which are logged at the level info. Slow requests below a second and slightly late
-// heartbeats are harmless as long as no stretch of time has more than ten of each, plus one for each of its minutes.
+// Lines that differ only in numbers, ids, addresses, paths or quoted text share a template, which is listed once, with
+// "..." for the parts that differ. Unknown lines without a level are listed too: a Go panic, plain text among JSON, and
+// journald's lines up to etcd 3.4. So are dropped requests and rejected connections, although their level is info. Slow
+// requests below a second and slightly late heartbeats are harmless unless they are frequent; see isBelowRateLimit.
 package analysis

@@ -25,7 +25,7 @@ type Vote struct {
 	Proof *fact.Fact
 }
 
-// memberTerm identifies a candidacy, a victory or a leadership.
+// memberTerm is the map key of a candidacy or a leadership.
 type memberTerm struct {
 	term uint64
 	id   fact.ID
@@ -98,7 +98,7 @@ type Leadership struct {
 	Confirmed    bool // the start time comes from the leader's own log
 	Began        *fact.Fact
 	Ended        *fact.Fact // the line in which the leader stepped down; nil if its log has none
-	BeganEarlier bool       // from is only when a member learned of the leader, which may have been long after the election
+	BeganEarlier bool       // From is only when a member learned of the leader, perhaps long after the election
 	PredatesLogs bool       // the leadership began before the start of the logs
 }
 
@@ -144,8 +144,10 @@ func findLeaderships(an *Cluster) {
 	findStepDowns(an)
 }
 
-// correctEarlierLeaders corrects the leaderships that are known only from their loss. Such a leader may be found again in the same
-// term, and another member's log may go back to before it.
+// correctEarlierLeaders corrects the PredatesLogs leaderships, which were inferred only from a member reporting that it
+// lost that leader. If the member finds the same leader again in the same term, the two leaderships are merged. If
+// another member's log shows an older leadership, the inferred one did not predate the logs after all: it is moved to a
+// later time, or dropped if its term is unknown.
 func correctEarlierLeaders(an *Cluster) {
 	all := slices.Clone(an.Leaderships)
 	for _, r := range all {
@@ -209,7 +211,8 @@ func endsTerm(f *fact.Fact, term uint64) bool {
 	return f.Kind == fact.BecameFollower && f.Term >= term || f.Kind == fact.BecameCandidate && f.Term > term
 }
 
-// markUncertainElectionTimes finds the leaderships that are known only from a member that was not in touch during the election.
+// markUncertainElectionTimes sets Leadership.BeganEarlier. The time of an election is uncertain if the only evidence
+// comes from a member that was out of contact then.
 func markUncertainElectionTimes(an *Cluster) {
 	inTouch := map[*fact.Fact]bool{}
 	for _, l := range an.Leaderless {
@@ -236,22 +239,24 @@ func (an *Cluster) WinningCandidacy(r *Leadership) *Candidacy {
 	return First(an.Candidacies(r.Term, r.Term+1), func(t *Candidacy) bool { return t.Candidate == r.Leader })
 }
 
-// Candidacies returns those of the terms in [from, to).
+// Candidacies returns the candidacies whose terms are in [from, to).
 func (an *Cluster) Candidacies(from, to uint64) []*Candidacy {
 	return sliceBetween(an.candidacies, from, to-1, func(t *Candidacy) uint64 { return t.Term })
 }
 
-// ShowsFirstElection reports whether the logs go back to the founding of the cluster. A member that joins later or has lost its
-// data also starts in term 0.
+// ShowsFirstElection reports whether the logs go back to the bootstrap of the cluster. A start in term 0 is not enough,
+// because a member that joins later or has lost its data also starts in term 0.
 func (an *Cluster) ShowsFirstElection() bool {
 	if len(an.Leaderships) == 0 || !slices.ContainsFunc(an.Facts, IsFirstStart) {
 		return false
 	}
 	first := an.Leaderships[0]
-	return first.Term == 2 || slices.ContainsFunc(an.Facts, func(f *fact.Fact) bool { // Only the list of the founders has entries of term 1.
+	// The only entries of term 1 are those that add the initial members.
+	return first.Term == 2 || slices.ContainsFunc(an.Facts, func(f *fact.Fact) bool {
 		showsFoundersOnly := f.Kind == fact.AskedForVote && f.Last.Term == 1 || f.Kind == fact.Voted && f.PeerLast.Term == 1
 		return f.Term == first.Term && showsFoundersOnly
 	})
 }
 
+// IsFirstStart reports whether a fact shows a member starting without any Raft state.
 func IsFirstStart(f *fact.Fact) bool { return f.Kind == fact.Started && f.Term == 0 }

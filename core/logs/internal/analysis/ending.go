@@ -11,8 +11,8 @@ import (
 // shutdownSpanMax is how long it may take to stop all members, one after the other.
 const shutdownSpanMax = record.Minute
 
-// findShutdown finds out whether the logs end because all their writers were told to stop. On the way, the cluster loses its
-// majority and its leader, and that is no trouble.
+// findShutdown detects whether the logs end with a planned shutdown, in which every member that has a log was told to
+// stop. The cluster loses its majority and its leader during a shutdown, which must not be reported as a problem.
 func findShutdown(an *Cluster) {
 	recent := an.AbsencesStartingIn(an.End-shutdownSpanMax, an.End)
 	stops := Filter(recent, func(a *Absence) bool { return !a.Returned && a.IsGraceful() && !isInRestartLoop(an, a) })
@@ -30,7 +30,8 @@ func findShutdown(an *Cluster) {
 	}
 }
 
-// isInRestartLoop reports whether an absence is a member's third within a few minutes, which no maintenance needs.
+// isInRestartLoop reports whether an absence is at least the member's third within loopPauseMax, which is too often for
+// maintenance.
 func isInRestartLoop(an *Cluster, a *Absence) bool {
 	n := 0
 	for _, o := range slices.Backward(an.AbsencesStartingIn(a.From-loopPauseMax, a.From)) {
@@ -44,7 +45,7 @@ func isInRestartLoop(an *Cluster, a *Absence) bool {
 	return false
 }
 
-// isDuringShutdown reports whether the shutdown with which the logs end has begun at a time.
+// isDuringShutdown reports whether the logs end with a planned shutdown that had begun by the given time.
 func isDuringShutdown(an *Cluster, at record.Time) bool {
 	return len(an.Shutdown) > 0 && at >= an.Shutdown[0].StopEvidence().At
 }
@@ -56,16 +57,17 @@ func findFinalLeadership(an *Cluster) *Leadership {
 	}
 	r := an.Leaderships[len(an.Leaderships)-1]
 	for _, f := range FactsBetween(an.Facts, r.From, an.End) {
-		// Members that hear a leader don't answer a candidate, and with pre-vote nobody raises its term without their answers.
+		// A later term can show that the leader is gone. Members that still hear from a leader ignore vote requests,
+		// and with PreVote a candidate can't even raise its term until they respond.
 		isOfLaterTerm := r.Term > 0 && f.Term > r.Term && f.Kind != fact.Started
 		if isOfLaterTerm && (an.PreVote || isVoteResponse(f)) {
 			return nil
 		}
 		if campaignsAgain(r, f) {
-			return nil // It has stepped down, in lines that are missing.
+			return nil // The leader must have stepped down, although the logs lack that line.
 		}
 		if f.Kind == fact.LateHeartbeat && f.Member == r.Leader.ID && f.Took > an.longestTimeout() && f.At > an.End-an.ElectionTimeout {
-			return nil // The leader has only just woken up, and may have been replaced.
+			return nil // The leader has only just resumed after a pause, and may have been replaced.
 		}
 	}
 	if an.HasTooFewFollowers() || !slices.ContainsFunc(an.Members, func(m *Member) bool { return lastView(an, m) == viewLeader }) {
@@ -74,8 +76,8 @@ func findFinalLeadership(an *Cluster) *Leadership {
 	return r
 }
 
-// campaignsAgain reports whether a fact shows a leader standing for election after its own term began. Its old requests, which can arrive
-// late, have no entry of that term.
+// campaignsAgain reports whether a fact shows the leader of r starting another election. A delayed vote request from
+// the election that it won doesn't count: the last entry in such a request is from an older term.
 func campaignsAgain(r *Leadership, f *fact.Fact) bool {
 	switch f.Kind {
 	case fact.StartedElection, fact.BecamePreCandidate:
@@ -91,8 +93,8 @@ func isVoteResponse(f *fact.Fact) bool {
 	return f.Peer != f.Member && f.IsAny(fact.Voted, fact.RefusedVote, fact.GotVote, fact.GotRefusal)
 }
 
-// EndsLeaderless reports whether the logs prove that nobody leads when they end: the leader has only just been lost, or too few
-// voters are left that could have one.
+// EndsLeaderless reports whether the logs prove that there is no leader when they end: the leader has only just been
+// lost, or too many voters are down or know no leader.
 func (an *Cluster) EndsLeaderless() bool {
 	if len(an.Gaps) == 0 || an.Gaps[len(an.Gaps)-1].After != nil {
 		return false
@@ -116,7 +118,8 @@ func (an *Cluster) HasTooFewFollowers() bool {
 	return an.KnowsVoters && len(now.Voters) > 0 && left < now.Quorum()
 }
 
-// ShowsMajority reports whether the own logs of a majority of the voters show them with the last leader.
+// ShowsMajority reports whether a majority of the voters show in their own logs that they know the last leader when the
+// logs end.
 func (an *Cluster) ShowsMajority() bool {
 	now := an.MembershipAt(an.End)
 	follows := func(id fact.ID) bool {
@@ -125,7 +128,7 @@ func (an *Cluster) ShowsMajority() bool {
 	return an.KnowsVoters && len(Filter(now.Voters, follows)) >= now.Quorum()
 }
 
-// EndsWithError reports whether the last line of a member's log is an error of any program.
+// EndsWithError reports whether a member's log ends with an error, whether from etcd or from another program.
 func (an *Cluster) EndsWithError(m *Member) bool {
 	if len(m.Processes) == 0 {
 		return false
@@ -143,7 +146,7 @@ const (
 	viewNoLeader
 )
 
-// lastView returns what a member knows at the end of the logs, which must show a leader.
+// lastView returns whether a member knows the last leader when the logs end. an.Leaderships must not be empty.
 func lastView(an *Cluster, m *Member) leaderView {
 	if n := len(m.Processes); n > 0 {
 		if all := an.Logs.Streams[m.Processes[n-1].Stream].Processes; all[len(all)-1].From-m.ClockOffset > m.Processes[n-1].To {
@@ -161,7 +164,7 @@ func lastView(an *Cluster, m *Member) leaderView {
 				return viewUnknown // Its log ends before the last election.
 			}
 			if f.At < an.End-an.silenceMax() && mayHaveWoken(an, m, leader) {
-				return viewUnknown // It has not had the time to miss its leader.
+				return viewUnknown // It has just resumed after a pause, and would not have noticed a lost leader yet.
 			}
 			return viewLeader
 		case fact.LostLeader, fact.Started, fact.Launched, fact.BecameCandidate, fact.BecamePreCandidate, fact.LostQuorum:
@@ -178,8 +181,9 @@ func lastView(an *Cluster, m *Member) leaderView {
 	return viewUnknown
 }
 
-// isViewOutdated reports whether another member has lost the leader since a member's last line, and the member may have stopped
-// meanwhile: a connection to it broke, or its log has only raft's lines, which would not show a stop.
+// isViewOutdated reports whether m's log is too old to show that the leader is still there. That is the case if another
+// member lost the leader after m's last line, and m may have stopped by then: either a connection to m broke, or m's
+// log has only raft's messages, which would not show a stop.
 func isViewOutdated(an *Cluster, m, leader *Member) bool {
 	if len(m.Facts) == 0 {
 		return false

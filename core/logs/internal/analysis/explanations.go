@@ -12,7 +12,7 @@ import (
 // period is an interval of time, including both ends.
 type period struct{ from, to record.Time }
 
-// periods is a list of intervals, which may overlap unless the list comes from merged.
+// periods is a list of intervals. They may overlap until merged has been called.
 type periods []period
 
 func (p periods) merged() (all periods) {
@@ -33,8 +33,8 @@ func (p periods) contain(at record.Time) bool {
 	return i < len(p) && p[i].from <= at
 }
 
-// explanations maps each explanation for warnings to the periods in which it applied. Causes that affect the
-// whole cluster have member 0.
+// explanations maps each incident that can explain warnings to the periods in which it applied. Incidents that affect
+// the whole cluster have member 0.
 type explanations map[explanation]periods
 
 type explanation struct {
@@ -71,7 +71,8 @@ func gatherExplanations(an *Cluster) explanations {
 	grace := an.GracePeriod()
 	for _, a := range an.Absences {
 		to := a.To + grace
-		if m := a.Member; m.hasMoved { // Calls to its last process fail for that reason.
+		// Later connections fail because of its new peer URL, not because of the absence.
+		if m := a.Member; m.hasMoved {
 			to = min(to, m.Processes[len(m.Processes)-1].From)
 		}
 		add(knownAbsence, a.Member.ID, a.From-grace, to)

@@ -34,29 +34,31 @@ const (
 	IDRequestsFailed    = "requests-failed"
 )
 
-// Finding is a trouble: a row of the table of causes, or one that takes many lines to see.
+// Finding is a diagnosed problem: either a known cause that some lines match, or a problem that is inferred from many
+// lines.
 type Finding struct {
 	ID            string
 	Rank          cause.Rank
 	Over          bool         // the logs show that it has ended
-	Vague         bool         // the logs do not show its reason, so any other trouble may be that
-	isConsequence bool         // another finding accounts for it
-	Main          bool         // the summary names it, and the advice deals with it
+	Vague         bool         // its cause is unknown, and may be any of the other findings
+	isConsequence bool         // another finding explains it
+	Main          bool         // the report's summary names it, and the advice deals with it
 	At            record.Time  // when it began
-	Members       []*Member    // those whose trouble it is, as far as the lines name them
-	Row           *cause.Row   // nil if it is inferred
-	Lines         []*fact.Fact // those that show it, sorted by time
+	Members       []*Member    // the affected members, as far as the lines name them
+	Row           *cause.Row   // the known cause; nil if the finding is inferred
+	Lines         []*fact.Fact // the evidence, sorted by time
 
-	// Details has what else is known: a *KnownCause if there is a row, and otherwise the type that the function that adds the
-	// finding names, if any.
+	// Details is a *KnownCause if Row is set. Otherwise it may be nil, or has the type given in the comment of the
+	// function that adds the finding, such as *Rollback for addRollback.
 	Details any
 }
 
-// mainFindingsMax limits the findings that the summary names and gives advice on. The others are only incidents.
+// mainFindingsMax limits the findings that the report's summary names and gives advice on. The others appear only in
+// its list of incidents.
 const mainFindingsMax = 3
 
-// diagnose finds the troubles of a cluster and ranks them. Each step sees the findings of the earlier ones, which may account for
-// its own.
+// diagnose finds the problems of a cluster and ranks them. The order of the steps matters: a step checks whether an
+// earlier finding already explains what it has found.
 func diagnose(an *Cluster) {
 	addKnownCauses(an)
 	settleRefusedChanges(an)
@@ -82,7 +84,8 @@ func diagnose(an *Cluster) {
 
 func addFinding(an *Cluster, f *Finding) { an.Findings = append(an.Findings, f) }
 
-// demoteOneLineFindings makes a symptom of each lesser trouble that only one line shows, if all members work again after a greater one.
+// demoteOneLineFindings lowers known causes from Degraded to Symptom if only one line shows them, and the cluster has
+// fully recovered from a more serious problem.
 func demoteOneLineFindings(an *Cluster) {
 	isRepaired := func(f *Finding) bool { return f.Over && f.Rank <= cause.NoMajority }
 	if !slices.ContainsFunc(an.Findings, isRepaired) || !allMembersWork(an) {
@@ -90,7 +93,8 @@ func demoteOneLineFindings(an *Cluster) {
 	}
 	for _, f := range an.Findings {
 		isStray := f.Row != nil && f.Rank == cause.Degraded && len(f.Lines) == 1
-		if isStray && (!f.Over || f.Row.Peers == cause.Silent) { // An earlier slow write or the like may have been the reason.
+		// A problem that is over, such as a slow write, keeps its rank: it may have caused the more serious one.
+		if isStray && (!f.Over || f.Row.Peers == cause.Silent) {
 			f.Rank = cause.Symptom
 		}
 	}
@@ -113,12 +117,14 @@ func rankFindings(an *Cluster) {
 	}
 }
 
-// sortKey orders findings by rank. One that has ended, or whose reason is unknown, comes after all troubles of the cluster that go on.
+// sortKey orders findings by rank. A finding that is Over or Vague comes after all ongoing findings of rank Degraded or
+// worse.
 func (f *Finding) sortKey() int {
 	if (f.Over || f.Vague) && f.Rank <= cause.Degraded {
 		return 2*int(cause.Degraded) + 1
 	}
-	if f.Rank == cause.Fatal && f.Row != nil && f.Row.Rank == cause.Symptom { // It shows that a process ended, and another may say why.
+	// This finding only shows that a process exited. Another Fatal finding may say why, so put that one first.
+	if f.Rank == cause.Fatal && f.Row != nil && f.Row.Rank == cause.Symptom {
 		return 2*int(f.Rank) + 1
 	}
 	return 2 * int(f.Rank)
@@ -143,7 +149,7 @@ func (f *Finding) followsFrom(higher *Finding) bool {
 	return false
 }
 
-// explainsExit reports whether a finding says why a member's process ends.
+// explainsExit reports whether a finding says why a member's process exited.
 func (f *Finding) explainsExit(m *Member) bool {
 	return (f.Rank == cause.Fatal || f.ID == idRestartLoop) && slices.Contains(f.Members, m)
 }
@@ -154,20 +160,20 @@ func (f *Finding) IsObstacle() bool { return f.Row != nil && f.Row.Peers == caus
 // IsCampaign reports whether a finding is about a member that gets no majority.
 func (f *Finding) IsCampaign() bool { return f.ID == IDNoMajority && len(f.Members) > 0 }
 
-// Current returns the first finding that goes on when the logs end and that fits, or nil.
+// Current returns the first ongoing finding for which fits is true, or nil.
 func (an *Cluster) Current(fits func(*Finding) bool) *Finding {
 	return First(an.Findings, func(f *Finding) bool { return !f.Over && fits(f) })
 }
 
-// Has reports whether a finding that fits goes on when the logs end.
+// Has reports whether fits is true for an ongoing finding.
 func (an *Cluster) Has(fits func(*Finding) bool) bool { return an.Current(fits) != nil }
 
-// LacksMajority reports whether the logs show that the members that run at their end are too few.
+// LacksMajority reports whether the logs show that the cluster has no majority when they end.
 func (an *Cluster) LacksMajority() bool {
 	return an.Has((*Finding).IsCampaign) || len(an.Members) > 1 && an.SpareVotersAt(an.End) < 0
 }
 
-// CannotRun reports whether a finding says why a member does not keep running when the logs end.
+// CannotRun reports whether an ongoing finding says why a member exits or fails to start.
 func (an *Cluster) CannotRun(m *Member) bool {
 	return an.Has(func(f *Finding) bool { return f.explainsExit(m) })
 }

@@ -16,7 +16,8 @@ func addQuorumBreakingAddition(an *Cluster) {
 	}
 }
 
-// addCampaigns adds a finding with the *Campaign for each one in vain. If a known cause keeps the members apart, it accounts for them.
+// addCampaigns adds a finding with a *Campaign for each failed campaign. If a known cause, such as a bad certificate,
+// keeps the members from connecting, the finding is marked as a consequence of that cause.
 func addCampaigns(an *Cluster) {
 	obstacle := an.Current((*Finding).IsObstacle)
 	covered := map[fact.ID]periods{}
@@ -26,7 +27,7 @@ func addCampaigns(an *Cluster) {
 			return l.Member == c.Member && l.From <= c.To && l.To >= c.From && an.IsIsolation(l)
 		})
 		if c.Ended && (g != nil || isolated) {
-			continue // The incident of the lost leader tells of it.
+			continue // The report of the gap or the isolation covers this campaign.
 		}
 		found := &Finding{ID: IDNoMajority, Rank: cause.NoMajority, At: c.From, Over: c.Ended, Members: []*Member{c.Member}, Details: c}
 		covered[c.Member.ID] = append(covered[c.Member.ID], period{c.From - an.GracePeriod(), c.To + an.GracePeriod()}).merged()
@@ -43,6 +44,7 @@ func addCampaigns(an *Cluster) {
 		}
 		addFinding(an, found)
 	}
+	// A finding that only says that peers are unreachable adds nothing if the campaigns cover all its lines.
 	isUncovered := func(l *fact.Fact) bool { return l.Peer == 0 || !covered[l.Member].contain(an.TimeOf(l)) }
 	for _, f := range an.Findings {
 		if f.Row != nil && f.Row.Peers == cause.Silent && !slices.ContainsFunc(f.Lines, isUncovered) {
@@ -61,11 +63,11 @@ func othersHadLeader(an *Cluster, c *Campaign) bool {
 	return !endedCampaign && (r.Leader.HasLog || r.From > c.From) && (c.Ended || an.Final != nil)
 }
 
-// IgnoredCandidate is the detail of a finding whose lines are the requests for votes that a member with a leader ignored.
+// IgnoredCandidate marks a finding whose lines show a member ignoring vote requests because it still has a leader.
 type IgnoredCandidate struct{}
 
-// addIgnoredCandidates adds a finding with an IgnoredCandidate if a member without a log keeps asking for votes, while the one that it
-// asks has a leader.
+// addIgnoredCandidates adds a finding with an IgnoredCandidate if a member whose log is missing keeps requesting votes
+// from members that still have a leader.
 func addIgnoredCandidates(an *Cluster) {
 	asked := map[fact.ID][]*fact.Fact{}
 	for _, f := range an.Facts {
@@ -91,8 +93,9 @@ func addIgnoredCandidates(an *Cluster) {
 // skippedTermsMin is how far a candidate's term must be above that of its last entry to show more than a few split votes.
 const skippedTermsMin = 10
 
-// addSkippedTerms adds a finding if an election shows that many others failed before the logs begin. Each leader appends an entry, so
-// the candidate has followed none in the terms after that of its last entry.
+// addSkippedTerms adds a finding if the first vote request shows that many elections failed before the logs begin.
+// Every new leader appends an entry, so a candidate whose last entry is many terms old has followed no leader in those
+// terms.
 func addSkippedTerms(an *Cluster) {
 	i := slices.IndexFunc(an.Facts, func(f *fact.Fact) bool { return f.Kind == fact.AskedForVote })
 	if i < 0 || len(an.Findings) > 0 {

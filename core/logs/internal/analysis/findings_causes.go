@@ -10,22 +10,22 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// KnownCause has the details of a finding for a row of the table of causes.
+// KnownCause has the details of a finding whose Row is set.
 type KnownCause struct {
-	OwnRank cause.Rank // the rank of the trouble by itself, also if it is only a side of another
-	Quoted  *fact.Fact // the line that says most
+	OwnRank cause.Rank // the rank before the finding was demoted to a symptom of another
+	Quoted  *fact.Fact // the most informative line, which the report quotes
 
 	Cleared    *fact.Fact  // the line that shows that its alarm was cleared; may be nil
-	IsStale    bool        // it raises an alarm, which no line has shown for long, or since a repair
+	IsStale    bool        // the cause raises an alarm, but was last logged long ago or before a repair
 	RepairedBy *fact.Fact  // the line that shows that repair; may be nil
-	Settled    *Membership // the later change that did away with the obstacle to a refused one; may be nil
+	Settled    *Membership // the later membership change that resolved a refused change; may be nil
 
-	Founder    *Member // the member that has founded a cluster of its own; may be nil
-	Moved      *Member // the member that runs at another peer URL than the cluster has; may be nil
+	Founder    *Member // the member that has bootstrapped a cluster of its own; may be nil
+	Moved      *Member // the member whose peer URL differs from its registered one; may be nil
 	IsStranger bool    // the failed connections came from outside the cluster
 
-	Blocked         []*Campaign // the campaigns that fail because of it
-	ToldByCampaigns bool        // it is about silent peers, which those campaigns name
+	Blocked         []*Campaign // the campaigns that fail because of this cause
+	ToldByCampaigns bool        // the lines are about unreachable peers that a campaign already reports
 }
 
 // addKnownCauses adds a finding for each row of the table of causes that some line shows, in the table's order.
@@ -46,8 +46,8 @@ func addKnownCauses(an *Cluster) {
 	}
 }
 
-// areSameProblem reports whether two findings are sides of one trouble, which the earlier one names. One member's failure is never
-// that of another.
+// areSameProblem reports whether found is just another aspect of an earlier finding, like the two ends of a failed TLS
+// handshake. Fatal errors of different members are always separate problems.
 func areSameProblem(an *Cluster, earlier, found *Finding) bool {
 	sharesTopic := found.Row.Topic != 0 && earlier.Row.Topic == found.Row.Topic
 	if !sharesTopic || earlier.isConsequence || earlier.Rank > found.Rank {
@@ -75,7 +75,8 @@ func causeFinding(an *Cluster, lines []*fact.Fact) *Finding {
 	}
 	if last := lines[len(lines)-1]; row.ID == cause.PeerRefused && an.ByID[last.Peer] != nil && an.ByID[last.Peer].hasMoved {
 		known.Moved = an.ByID[last.Peer]
-		found.Over = slices.ContainsFunc(an.secondary, func(f *fact.Fact) bool { // Its own calls prove no repair.
+		// A contact proves nothing, because the member can still dial out. Look for an update of its peer URL.
+		found.Over = slices.ContainsFunc(an.secondary, func(f *fact.Fact) bool {
 			isUpdate := f.Kind == fact.KnownPeer && f.Peer == last.Peer && fact.JoinURLs(f.Text) == known.Moved.Settings.PeerURLs
 			return isUpdate && f.Member != f.Peer && an.TimeOf(last) < an.TimeOf(f)+an.GracePeriod()
 		})
@@ -91,7 +92,8 @@ func causeFinding(an *Cluster, lines []*fact.Fact) *Finding {
 	return found
 }
 
-// mostInformative returns the first fatal error among some lines, or else the first that is more than the name of an alarm.
+// mostInformative returns the first fatal error among the lines, or else the first line that does more than name an
+// alarm.
 func mostInformative(lines []*fact.Fact) *fact.Fact {
 	best := lines[0]
 	for _, f := range lines {
@@ -102,7 +104,8 @@ func mostInformative(lines []*fact.Fact) *fact.Fact {
 	return best
 }
 
-// settleRefusedChanges ends the findings about refused changes of the membership if a later change has done away with the obstacle.
+// settleRefusedChanges marks a finding about a refused membership change as Over if a later change succeeded. If the
+// refusal was about learners, the later change must have reduced their number.
 func settleRefusedChanges(an *Cluster) {
 	for _, f := range an.Findings {
 		ofLearner := f.ID == cause.LearnerNotReady || f.ID == cause.TooManyLearners
@@ -120,11 +123,11 @@ func settleRefusedChanges(an *Cluster) {
 	}
 }
 
-// FullDatabase is the detail of a finding whose lines are pairs of a database's size and its quota.
+// FullDatabase marks a finding whose lines come in pairs: one with a database's size, and one with its quota.
 type FullDatabase struct{}
 
-// fullPercent is how much of its quota a database has at least if it counts as full. etcd refuses the write that would exceed the
-// quota, so the size may stay just below it.
+// fullPercent is the percentage of the quota at which a database counts as full. etcd refuses the write that would
+// exceed the quota, so the size may stay just below it.
 const fullPercent = 99
 
 // addFullDatabases adds a finding with a FullDatabase if the sizes that etcd logs at a start, a compaction or a defragmentation have
@@ -146,8 +149,8 @@ func addFullDatabases(an *Cluster) {
 	}
 }
 
-// lastFullSize returns the last line in which a member's database is as large as its quota, and the line with that quota. shrunk says
-// that there has been room since.
+// lastFullSize returns the last line that shows a member's database at its quota, and the line that gives the quota.
+// shrunk reports whether the database has been below its quota since then.
 func lastFullSize(an *Cluster, m *Member) (full, quota *fact.Fact, shrunk bool) {
 	lines := Filter(an.secondary, func(f *fact.Fact) bool {
 		return f.Member == m.ID && f.Bytes > 0 && f.IsAny(fact.Quota, fact.DatabaseSize, fact.Defragmented)

@@ -14,8 +14,8 @@ var gapIDs = [...]string{
 	CauseDisk: IDSlowDisk, CausePause: IDLeaderFrozen, CauseUnreachable: idLeaderUnreachable,
 }
 
-// addLostLeaders adds a finding with the worst *LeaderGap: the one that goes on, or else the longest. The findings for the other causes
-// of such periods only add their ids.
+// addLostLeaders adds a finding with the worst *LeaderGap: the ongoing one, or else the longest. If other gaps had
+// different causes, it adds a finding without details for each cause, so that its id appears in Cluster.Causes.
 func addLostLeaders(an *Cluster) {
 	failures := an.Failures()
 	if len(failures) == 0 {
@@ -60,7 +60,7 @@ func (an *Cluster) FollowsAddition(g *LeaderGap) bool {
 
 // Downtime has the details of a finding about members that stopped or could not be reached.
 type Downtime struct {
-	Worst *Absence // one that goes on, or else the longest
+	Worst *Absence // an ongoing absence, or else the longest
 	Count int
 }
 
@@ -110,7 +110,7 @@ func unexplainedAbsences(an *Cluster) []*Absence {
 	})
 }
 
-// addIsolation adds a finding with the longest *LeaderlessPeriod of one member while the others may have had a leader.
+// addIsolation adds a finding with the longest *LeaderlessPeriod in which a member was isolated.
 func addIsolation(an *Cluster) {
 	isolations := Filter(an.Leaderless, an.IsIsolation)
 	if len(isolations) == 0 {
@@ -124,7 +124,9 @@ func addIsolation(an *Cluster) {
 	campaigns := !found.Over && slices.ContainsFunc(an.Campaigns, func(c *Campaign) bool { return c.Member == m && !c.Ended })
 	found.isConsequence = causesGap || campaigns
 	neverFoundLeader := found.isConsequence && !found.Over || found.Over && worst.FoundLine.Kind == fact.Started
-	if !neverFoundLeader || an.LeaderStayed(an.LeaderAt(worst.From), worst) { // Otherwise the others may as well have stopped.
+	// If the member never found a leader again, its peers may simply have stopped. Require evidence that the leader
+	// stayed.
+	if !neverFoundLeader || an.LeaderStayed(an.LeaderAt(worst.From), worst) {
 		addFinding(an, found)
 	}
 }

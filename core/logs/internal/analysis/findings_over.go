@@ -9,14 +9,14 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// quietTimeMin is how long the logs must go on without a slow write, a client's error or the like, until that counts as over.
+// quietTimeMin is how long the logs must continue without a problem, such as a slow write, before it counts as over.
 const quietTimeMin = 10 * record.Minute
 
-// isOver reports whether the logs show that the trouble of some lines, which are sorted by time, has ended.
+// isOver reports whether a problem has ended. lines are the signs of one known cause, sorted by time.
 func isOver(an *Cluster, lines []*fact.Fact) bool {
 	last := lines[len(lines)-1]
 	switch row := last.Cause(); {
-	case last.At == 0: // Go prints a wrong flag or a panic without a time.
+	case last.At == 0: // Go prints flag errors and panics without a timestamp.
 		return last.EndsProcess() && hasJoinedLaterInLog(an, last)
 	case clearedBy(an, last) != nil:
 		return true
@@ -27,13 +27,14 @@ func isOver(an *Cluster, lines []*fact.Fact) bool {
 	case row.Peers != 0:
 		isQuiet := logEnd(an, last)-an.TimeOf(last) > an.GracePeriod() || allMembersWork(an)
 		return isQuiet && hasReconnected(an, lines) || an.IsOld(lines) && !isDisruptedSince(an, an.TimeOf(last))
-	case row.RaisesAlarm(): // An alarm leaves no line while nobody writes.
+	case row.RaisesAlarm(): // An active alarm is not logged unless a client tries to write.
 		return false
 	}
 	return an.IsOld(lines) || last.Cause().Passes && (hasRestarted(an, lines) || hasFoundLeader(an, lines))
 }
 
-// IsOld reports whether the log goes on for long after some lines, and for much longer than any pause between them.
+// IsOld reports whether the log continues long after the last of the lines: for more than quietTimeMin, and more than
+// twice the longest interval between them.
 func (an *Cluster) IsOld(lines []*fact.Fact) bool {
 	last := lines[len(lines)-1]
 	pause := record.Time(0)
@@ -43,14 +44,15 @@ func (an *Cluster) IsOld(lines []*fact.Fact) bool {
 	return last.At > 0 && logEnd(an, last)-an.TimeOf(last) > max(quietTimeMin, 2*pause)
 }
 
-// clearedBy returns a later line which shows that the trouble of a line is over, or nil.
+// clearedBy returns a later line that announces the end of the problem, such as a cleared alarm, or nil.
 func clearedBy(an *Cluster, line *fact.Fact) *fact.Fact {
 	return First(an.Signs, func(f *fact.Fact) bool {
 		return f.Cause().Ends && f.Cause().Topic == line.Cause().Topic && an.TimeOf(f) > an.TimeOf(line)
 	})
 }
 
-// isDisruptedSince reports whether a member has been missing, or without a leader, from about a time until the logs end.
+// isDisruptedSince reports whether a gap, an absence or a campaign had begun by about the given time, and lasts until
+// the logs end.
 func isDisruptedSince(an *Cluster, at record.Time) bool {
 	at += an.GracePeriod()
 	g := an.OpenGap()
@@ -70,19 +72,21 @@ func worksAtEnd(an *Cluster, m *Member) bool {
 	return lastView(an, m) == viewLeader
 }
 
-// isFromStranger reports whether the failed connections of some lines came from outside the cluster: all its members work or are gone, and
-// none has such trouble with another.
+// isFromStranger reports whether the rejected connections in the lines came from a process outside the cluster. It
+// concludes this if every member can be ruled out as the source, and no member reports such an error about another
+// member.
 func isFromStranger(an *Cluster, lines []*fact.Fact) bool {
 	row, now := lines[0].Cause(), an.MembershipAt(an.End)
 	if row.Peers != cause.Obstructed || !row.IsAboutCallers() || !an.KnowsVoters || len(now.Voters) == 0 {
 		return false
 	}
 	if row.ID == cause.ClusterIDMismatch && len(now.Voters) == 1 {
-		return false // It may have lost its data, and be called by its old cluster.
+		return false // The member may have lost its data, and the connections may come from its old peers.
 	}
 	for _, id := range slices.Concat(now.Voters, now.Learners) {
 		m := an.ByID[id]
-		// A connection outlives the certificate that opened it, so only a member's own log shows that it makes no calls in vain.
+		// Established connections keep working after a certificate has become invalid, so only a member's own log can
+		// show that its new connections don't fail.
 		isRuledOut := worksAtEnd(an, m) && m.HasLog
 		if row.ID == cause.ClusterIDMismatch {
 			isRuledOut = worksAtEnd(an, m) || an.Final != nil && cannotBeSource(an, m, an.TimeOf(lines[0]))
@@ -96,8 +100,9 @@ func isFromStranger(an *Cluster, lines []*fact.Fact) bool {
 	})
 }
 
-// cannotBeSource reports whether a member that is away when the logs end cannot be a caller that began at a time: it still worked
-// then, or nothing listens at its address.
+// cannotBeSource reports whether a member that is absent when the logs end can be ruled out as the source of rejected
+// connections that began at the time since. It can if it was still working at that time, or if nothing listens at its
+// address.
 func cannotBeSource(an *Cluster, m *Member, since record.Time) bool {
 	a := absenceAt(an, m, an.End)
 	if a == nil {
@@ -138,7 +143,8 @@ func hasJoinedSince(an *Cluster, m *Member, at record.Time) bool {
 	})
 }
 
-// hasJoinedLaterInLog reports whether a line's log goes on with a process that joins its cluster.
+// hasJoinedLaterInLog reports whether the stream of a line later shows a process joining its cluster. It compares line
+// numbers, so the line needs no timestamp.
 func hasJoinedLaterInLog(an *Cluster, line *fact.Fact) bool {
 	joins := func(f *fact.Fact) bool {
 		return f.Kind == fact.Published && f.Stream == line.Stream && f.Line > line.Line
@@ -183,7 +189,7 @@ func hasReconnected(an *Cluster, lines []*fact.Fact) bool {
 	return true
 }
 
-// allMembersWork reports whether the logs show all members, and each with a leader when they end.
+// allMembersWork reports whether the membership is known, and worksAtEnd holds for every voter and learner.
 func allMembersWork(an *Cluster) bool {
 	now := an.MembershipAt(an.End)
 	fails := func(id fact.ID) bool { return !worksAtEnd(an, an.ByID[id]) }
@@ -202,8 +208,8 @@ func repairSince(an *Cluster, line *fact.Fact) *fact.Fact {
 	return nil
 }
 
-// isRemovedAfter reports whether a member was removed after a time at which it failed with a line, which ends its trouble unless the
-// removal is that trouble.
+// isRemovedAfter reports whether a member that failed at the given time was removed afterwards, which resolves the
+// failure. It returns false if line, the member's error, is itself about having been removed.
 func isRemovedAfter(an *Cluster, m *Member, line *fact.Fact, at record.Time) bool {
 	return at > 0 && an.RemovedAt(m) > at && (line.Sign == 0 || line.Cause().ID != cause.MemberRemoved)
 }

@@ -10,11 +10,11 @@ import (
 
 // ForcedCluster has the details of a finding about starts with --force-new-cluster.
 type ForcedCluster struct {
-	Start     *fact.Fact // the last such start that dropped members, or else the last of all
+	Start     *fact.Fact // the last forced restart that dropped members, or else simply the last one
 	Dropped   bool       // that start dropped members
 	KeepsFlag *Member    // the member whose last start had the flag; may be nil
 
-	LeftBehind bool      // the others went on with a majority after that member had stopped, so it may lack committed writes
+	LeftBehind bool      // a majority ran on while the writer of Start was down, so it may lack committed writes
 	StillRun   []*Member // the dropped members that still run, if they are a majority of the old cluster
 }
 
@@ -44,7 +44,7 @@ func addForcedRestart(an *Cluster) {
 	addFinding(an, found)
 }
 
-// findDroppedMajority finds out whether the members that a forced cluster has dropped went on without the one that forced it.
+// findDroppedMajority sets LeftBehind and StillRun. before is the membership before the forced restart.
 func findDroppedMajority(an *Cluster, forced *ForcedCluster, before Membership) {
 	m, at := an.ByID[forced.Start.Member], forced.Start.At
 	stopped := lastStopBefore(an, m, at)
@@ -67,7 +67,8 @@ func findDroppedMajority(an *Cluster, forced *ForcedCluster, before Membership) 
 	}
 }
 
-// lastStopBefore returns when a member stopped before the process that runs at a time, or that time if the logs don't show it.
+// lastStopBefore finds the member's process at the given time, and returns when the previous process stopped. It
+// returns at if the logs don't show that stop.
 func lastStopBefore(an *Cluster, m *Member, at record.Time) record.Time {
 	if p := m.processAtOrAfter(at); p != nil {
 		if a := absenceAt(an, m, p.From-1); a != nil {
@@ -77,11 +78,11 @@ func lastStopBefore(an *Cluster, m *Member, at record.Time) record.Time {
 	return at
 }
 
-// LostMajority has the absences that had cost the majority before a new cluster was forced.
+// LostMajority lists the absences that had left the cluster without a majority before a forced restart.
 type LostMajority []*Absence
 
-// addMajorityLostBefore adds a finding with a LostMajority if too many voters had gone while the member that then forced a new cluster
-// still ran.
+// addMajorityLostBefore adds a finding with a LostMajority if the cluster had already lost its majority before the
+// member was stopped for its forced restart.
 func addMajorityLostBefore(an *Cluster, start *fact.Fact, before Membership) {
 	ranUntil := lastStopBefore(an, an.ByID[start.Member], start.At)
 	var gone LostMajority = Filter(absentVoters(an, start.At-1), func(a *Absence) bool {
@@ -98,10 +99,11 @@ func addMajorityLostBefore(an *Cluster, start *fact.Fact, before Membership) {
 	addFinding(an, &Finding{ID: IDNoMajority, Rank: cause.NoMajority, At: gone[0].From, Details: gone})
 }
 
-// Split has the clusters of a finding about servers that should be one, sorted by time.
+// Split lists separate clusters whose servers were meant to form one cluster, sorted by time.
 type Split []*Cluster
 
-// Strays returns the clusters that come from restoring some members of a cluster that still has a leader, and those members.
+// Strays returns the clusters that were created by restoring some members of a cluster that still has a leader. It also
+// returns the restored members.
 func (s Split) Strays() (clusters []*Cluster, members []*Member) {
 	for _, an := range s {
 		if an.survivor == nil {
@@ -114,7 +116,7 @@ func (s Split) Strays() (clusters []*Cluster, members []*Member) {
 	return clusters, members
 }
 
-// addSplit adds a finding with a Split. Its lines are those in which the cluster's leaders were elected.
+// addSplit adds a finding with a Split. Its lines show the first leader of each cluster.
 func addSplit(an *Cluster) {
 	if len(an.siblings) == 0 {
 		return
@@ -126,14 +128,15 @@ func addSplit(an *Cluster) {
 			found.Lines = append(found.Lines, part.Leaderships[0].Began)
 		}
 	}
-	an.Findings = slices.Insert(an.Findings, 0, found) // It is the reason for the lines about cluster ids.
+	an.Findings = slices.Insert(an.Findings, 0, found) // Put it first, because it explains the cluster id mismatches.
 }
 
-// addOrigin adds a finding if the cluster comes from a restore, or has started without data in place of another.
+// addOrigin adds a finding if the cluster was restored from a snapshot, or was bootstrapped without data to replace an
+// earlier cluster.
 func addOrigin(an *Cluster) {
 	restored, empty := slices.IndexFunc(an.Facts, (*fact.Fact).IsRestoredStart), slices.IndexFunc(an.Facts, IsFirstStart)
 	switch left := membersWithOldData(an); {
-	case len(an.siblings) > 0: // The split says more.
+	case len(an.siblings) > 0: // addSplit has already reported this.
 	case restored >= 0 && len(left) > 0:
 		addFinding(an, &Finding{ID: IDPartlyRestored, Rank: cause.Blocking, At: an.Facts[restored].At, Members: left, Lines: an.Facts[restored : restored+1]})
 	case restored >= 0:
@@ -143,8 +146,9 @@ func addOrigin(an *Cluster) {
 	}
 }
 
-// membersWithOldData returns the members that have run with the data that they had in the cluster's predecessor. With the same token,
-// a restore keeps the ids, so nothing stops them from joining.
+// membersWithOldData returns the members that were neither restored nor wiped, and so still run with their data from
+// the cluster's predecessor. A restore with the same --initial-cluster-token keeps the ids, so nothing stops such
+// members from joining.
 func membersWithOldData(an *Cluster) (all []*Member) {
 	if an.predecessor == nil {
 		return nil

@@ -10,8 +10,8 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// addFatalErrors adds a finding for each member that ended with an error that the table of causes lacks. Its line is the first error of
-// the last such process, and its detail the *Lifeline.
+// addFatalErrors adds a finding with a *Lifeline for each member that exited with an error that is not a known cause.
+// The finding's line is the first error of the last process that failed in this way.
 func addFatalErrors(an *Cluster) {
 	for _, l := range an.lifelines {
 		for _, p := range slices.Backward(l.processes) {
@@ -25,18 +25,19 @@ func addFatalErrors(an *Cluster) {
 	}
 }
 
-// RestartLoop has the details of a finding about a member that ends again and again. The finding has a line for each end.
+// RestartLoop has the details of a finding about a member that exits and restarts repeatedly. The finding has a line
+// for each exit.
 type RestartLoop struct {
 	Processes []reading.Process
-	Longest   record.Time      // the longest that one of them may have run
+	Longest   record.Time      // the longest time that any of the processes may have run
 	Recovered *reading.Process // a later process that has run for much longer; may be nil
-	HasReason bool             // another finding names the error that ends them
+	HasReason bool             // another finding names the error that makes them exit
 }
 
 // Last returns the loop's last process.
 func (l *RestartLoop) Last() *reading.Process { return &l.Processes[len(l.Processes)-1] }
 
-// addRestartLoops adds a finding with a *RestartLoop for each member that ends again and again.
+// addRestartLoops adds a finding with a *RestartLoop for each member that restarts repeatedly.
 func addRestartLoops(an *Cluster) {
 	for _, l := range an.lifelines {
 		if processes := l.lastLoop(); processes != nil {
@@ -70,7 +71,9 @@ func loopFinding(an *Cluster, l *Lifeline, loop *RestartLoop) *Finding {
 			found.Over, loop.HasReason = reason.Over, true
 		}
 	case last.Exit != nil:
-		found.Rank = cause.NoMajority // A probe may only react to one of the troubles of that rank or above.
+		// The processes got a stop signal, probably because a liveness probe failed. That may only be a reaction to a
+		// lost majority or a worse problem, so don't rank the loop above those.
+		found.Rank = cause.NoMajority
 	}
 	return found
 }

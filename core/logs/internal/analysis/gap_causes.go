@@ -27,9 +27,11 @@ func findCause(an *Cluster, g *LeaderGap) {
 			break
 		}
 	}
+	//
 	if g.Cause != CauseUnknown && g.Cause != CauseUnreachable {
 		return
 	}
+	// The cause is unclear, so infer what we can from the first member that lost the leader.
 	for _, l := range leaderlessStartingIn(an, r.From, g.To) {
 		if leaderLossTime(an, l) != noticed || l.LostLine.Peer != leader.ID {
 			continue
@@ -81,8 +83,8 @@ func delayedVoteRequests(an *Cluster, before record.Time) *fact.Fact {
 	return First(FactsBetween(an.Facts, before-an.longestTimeout(), before), isBurst)
 }
 
-// leaderLossTime returns the earliest time at which a leaderless period is evidence that the whole
-// cluster had no leader. For an isolated member, that is when it reached its peers again.
+// leaderLossTime returns the earliest time at which a leaderless period is evidence that the whole cluster had no
+// leader. For a member that was out of contact, that is when it reached its peers again.
 func leaderLossTime(an *Cluster, l *LeaderlessPeriod) record.Time {
 	if l.wasIsolated(an.ElectionTimeout) && l.LostLine.Peer != l.Member.ID {
 		return l.firstContact
@@ -90,6 +92,8 @@ func leaderLossTime(an *Cluster, l *LeaderlessPeriod) record.Time {
 	return l.From
 }
 
+// detectTransfer and the other detectors each look for one GapCause. If they find it, they record it in g with its
+// evidence, and return true. Their last argument is when the first member noticed that the leader was gone.
 func detectTransfer(an *Cluster, g *LeaderGap, _ record.Time) bool {
 	if g.After == nil {
 		return false
@@ -113,8 +117,9 @@ func detectTransfer(an *Cluster, g *LeaderGap, _ record.Time) bool {
 	return g.Cause == CauseTransfer
 }
 
-// shutDownAfterChange reports whether a follower went straight from one leader to the next, and the old one closed its connections in
-// good order right after that. A follower sees no more of a handover if the new leader's entries overtake its request for a vote.
+// shutDownAfterChange reports whether a follower switched directly from one leader to the next, and the old leader
+// closed its connections gracefully right afterwards. That is all that a follower logs of a leadership transfer if the
+// new leader's entries arrive before its vote request.
 func shutDownAfterChange(an *Cluster, g *LeaderGap) bool {
 	change, old := g.After.Began, g.Before.Leader
 	isDirect := change.Kind == fact.ChangedLeader && change.Member != old.ID && g.After.Term == g.Before.Term+1
@@ -126,8 +131,8 @@ func shutDownAfterChange(an *Cluster, g *LeaderGap) bool {
 	return i >= 0 && reports[i].At >= change.At && reports[i].Fault == fact.FaultEnded && !old.HasLog
 }
 
-// voteWithoutPreVote returns the line in which a third member votes for the next leader although it had not been asked for a
-// pre-vote, or nil. Where pre-vote is on, only a candidate to which the leader has handed over skips it.
+// voteWithoutPreVote returns the line in which a third member votes for the next leader without having been asked for a
+// pre-vote, or nil. With PreVote on, only the target of a leadership transfer skips the pre-vote.
 func voteWithoutPreVote(an *Cluster, g *LeaderGap) *fact.Fact {
 	t := an.WinningCandidacy(g.After)
 	if t == nil || t.Began.Kind != fact.Voted || g.After.Term != g.Before.Term+1 || g.After.Leader == g.Before.Leader {
@@ -138,7 +143,8 @@ func voteWithoutPreVote(an *Cluster, g *LeaderGap) *fact.Fact {
 		return nil
 	}
 	for _, f := range slices.Backward(FactsBetween(voter.Facts, since, t.At)) {
-		if f.Kind == fact.LearnedLeader && f.Peer == g.Before.Leader.ID { // The old leader was still at work after all earlier lines.
+		// The old leader was still working at this point, so earlier lines don't matter.
+		if f.Kind == fact.LearnedLeader && f.Peer == g.Before.Leader.ID {
 			return t.Began
 		}
 		missesLeader := isConnectionLoss(f) && f.Peer == g.Before.Leader.ID
@@ -152,9 +158,10 @@ func voteWithoutPreVote(an *Cluster, g *LeaderGap) *fact.Fact {
 	return t.Began
 }
 
-// mayBeTransfer reports whether a member may have lost its leader in a handover, and so before any election timeout had run out.
+// mayBeTransfer reports whether a member may have lost its leader through a leadership transfer, and so without waiting
+// for an election timeout.
 func mayBeTransfer(an *Cluster, g *LeaderGap, l *LeaderlessPeriod) bool {
-	may := l.Member.Facts[0].At > l.From-reconnectMax // the lines that would tell are cut off
+	may := l.Member.Facts[0].At > l.From-reconnectMax // the log begins too late to rule out a transfer
 	for _, f := range FactsBetween(l.Member.Facts, l.From-an.ElectionTimeout, l.From+clockNoise) {
 		switch {
 		case f.Kind == fact.GotTimeoutNow:
@@ -274,8 +281,8 @@ func detectUnreachable(an *Cluster, g *LeaderGap, noticed record.Time) bool {
 	return false
 }
 
-// blamesPeer reports whether a timeout points to the peer. It doesn't if a new connection works at once, or if its writer lost all
-// other peers in the same way.
+// blamesPeer reports whether a timeout suggests a problem with the peer, rather than with the member that logged it. It
+// doesn't if a new connection works at once, or if the connections to all other peers timed out too.
 func blamesPeer(an *Cluster, f *fact.Fact) bool {
 	m := an.ByID[f.Member]
 	if m == nil {

@@ -12,26 +12,26 @@ import (
 // LeaderGap is a period without a working leader: either there was none, or the leader could not make
 // progress.
 type LeaderGap struct {
-	Before, After *Leadership // after is nil if no leader follows in the logs
+	Before, After *Leadership // After is nil if no leader follows in the logs
 	From, To      record.Time
 	Cause         GapCause
 	Disruptor     *Member      // the member whose higher term deposed the leader, or probably did
-	MissedBy      *Member      // the member whose log is the only evidence of the leader change, which it missed; may be the old leader
+	MissedBy      *Member      // a member that missed the election but is its only witness; may be the old leader
 	Absences      []*Absence   // the leader's absence, or the absences that cost it the majority
-	Decisive      []*Absence   // for a lost majority, the first of absences, up to the one that was one too many
+	Decisive      []*Absence   // the shortest prefix of Absences that leaves no majority
 	Evidence      []*fact.Fact // the lines that show the cause
 	Stall         record.Time  // how long the leader's disk or process froze
 	Failed        []*Candidacy // the candidacies that failed
-	Coarse        bool         // from or to has a resolution of only one second
+	Coarse        bool         // From or To has a resolution of only one second
 	Planned       bool         // the gap is a part of the shutdown with which the logs end
-	EndedEarlier  bool         // the gap may have ended at some unknown time before to
-	BeganEarlier  bool         // the gap began at some unknown time before from
+	EndedEarlier  bool         // the gap may have ended at some unknown time before To
+	BeganEarlier  bool         // the gap began at some unknown time before From
 }
 
 // Length returns how long there was no leader.
 func (g *LeaderGap) Length() record.Time { return max(g.To-g.From, 0) }
 
-// HasUnknownStart reports whether the leader may have been lost later than from.
+// HasUnknownStart reports whether the leader may have been lost later than From.
 func (g *LeaderGap) HasUnknownStart() bool {
 	return g.Cause == CauseStopped && g.Absences[0].HasUnknownStart() && !g.BeganEarlier
 }
@@ -115,7 +115,8 @@ func (an *Cluster) OpenGap() *LeaderGap {
 	return nil
 }
 
-// IsOneSided reports whether a gap that goes on shows only in the logs of followers, which may be the ones that are cut off.
+// IsOneSided reports whether an ongoing gap appears only in the logs of followers. The leader may then be fine, and
+// those followers cut off.
 func (g *LeaderGap) IsOneSided() bool {
 	return g.After == nil && !g.Before.Leader.HasLog && (g.Cause == CauseUnknown || g.Cause == CauseUnreachable)
 }

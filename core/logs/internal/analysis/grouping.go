@@ -9,29 +9,29 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// clusterKey identifies a cluster. Ids alone don't: etcd derives them from the peer URLs and the token, so they can be the same in
-// clusters that run side by side, and before and after a restore.
+// clusterKey identifies a cluster. Member ids alone are not enough: etcd derives them from the peer URLs and the
+// cluster token, so they can be the same in clusters that run side by side, and before and after a restore.
 type clusterKey struct {
-	root fact.ID // stands for all members that mention each other
-	twin string  // the server's name, if several servers run with its id
-	era  int     // how often the cluster has been founded again
+	root fact.ID // the union-find root of the members that mention each other
+	twin string  // the server's name, if several servers use the same member id; see findTwins
+	era  int     // how often the cluster has been bootstrapped again
 }
 
-// era is a new beginning of a cluster.
+// era is a period that begins when a cluster is restored, or wiped and bootstrapped again, with the same member ids.
 type era struct {
 	at record.Time
-	id fact.ID // of the cluster; 0 if unknown
+	id fact.ID // the cluster id; 0 if unknown
 }
 
 // grouping finds the cluster of each process and line.
 type grouping struct {
 	logs        *reading.Logs
 	parent      map[fact.ID]fact.ID             // for union-find
-	processKeys map[*reading.Process]clusterKey // without the era
-	twins       map[fact.ID]bool                // the ids that several servers run with
+	processKeys map[*reading.Process]clusterKey // the cluster of each process, with era left at 0
+	twins       map[fact.ID]bool                // the member ids that several servers use
 	firstSeen   map[fact.ID]record.Time         // when each cluster id first appears
-	clusterIDs  map[*reading.Process]fact.ID    // a process that logs none has that of the one before it
-	eras        map[clusterKey][]era            // when each cluster was founded again
+	clusterIDs  map[*reading.Process]fact.ID    // a process that logs no cluster id inherits the previous one
+	eras        map[clusterKey][]era            // sorted by time
 }
 
 // groupByCluster sorts the facts and processes into clusters.
@@ -79,7 +79,7 @@ func addProcess(an *Cluster, stream *reading.Stream, p *reading.Process) {
 		an.Zone, an.Zoned = stream.Zone, true
 	}
 	switch {
-	case p.Member == 0: // No member's process tells when this part of the log ends.
+	case p.Member == 0: // The process belongs to no member, so sortFacts won't see its end.
 		an.End = max(an.End, p.To)
 	case !stream.Mixed:
 		m := ensureMember(an, p.Member)
@@ -95,7 +95,7 @@ func (g *grouping) root(id fact.ID) fact.ID {
 	return id
 }
 
-// unionMembers joins the members that mention each other.
+// unionMembers puts members that mention each other into the same union-find set.
 func (g *grouping) unionMembers() {
 	for f := range g.logs.Facts {
 		anchor := cmp.Or(f.Member, f.Peer)
@@ -110,8 +110,9 @@ func (g *grouping) unionMembers() {
 	}
 }
 
-// findTwins finds the ids with which servers of different names have won the same term, or have led at the same time. Each server is
-// a cluster of one then, as after a restore without --initial-cluster. A member that was only renamed does neither.
+// findTwins finds twins: servers with different names that use the same member id, each as a single-member cluster.
+// This happens after a restore without --initial-cluster. Twins win the same term or lead at the same time, which a
+// member that was merely renamed never does.
 func (g *grouping) findTwins() {
 	winners, latest := map[memberTerm]string{}, map[fact.ID]*reading.Process{}
 	g.twins = map[fact.ID]bool{}
@@ -132,7 +133,8 @@ func (g *grouping) findTwins() {
 	}
 }
 
-// findProcessKeys finds the cluster of each process. One that names no member goes with the process before it, or else with the next.
+// findProcessKeys finds the cluster of each process. A process that mentions no member gets the cluster of the previous
+// process in its stream, or else of the next.
 func (g *grouping) findProcessKeys() {
 	named := map[*reading.Process]fact.ID{}
 	for f := range g.logs.Facts {
@@ -162,7 +164,7 @@ func (g *grouping) findProcessKeys() {
 	}
 }
 
-// membersOfTwins returns the name of the twin that has added each member.
+// membersOfTwins maps each member that a twin added to its cluster to that twin's name.
 func (g *grouping) membersOfTwins() map[fact.ID]string {
 	names := map[fact.ID]string{}
 	for f := range g.logs.Facts {
@@ -173,7 +175,7 @@ func (g *grouping) membersOfTwins() map[fact.ID]string {
 	return names
 }
 
-// findEras finds the times at which clusters were founded again with their old ids.
+// findEras finds the times at which clusters were bootstrapped again with their old member ids.
 func (g *grouping) findEras() {
 	lines := map[clusterKey][]*fact.Fact{}
 	g.firstSeen = map[fact.ID]record.Time{}
@@ -201,7 +203,7 @@ func (g *grouping) findEras() {
 	}
 }
 
-// launchOf returns when the process of a line about raft's start began.
+// launchOf returns when the process that logged a Started fact was launched.
 func (g *grouping) launchOf(start *fact.Fact) record.Time {
 	if g.logs.Streams[start.Stream].Mixed {
 		return start.At
@@ -209,13 +211,14 @@ func (g *grouping) launchOf(start *fact.Fact) record.Time {
 	return g.logs.ProcessOf(start).From
 }
 
-// rebootstraps returns the groups of starts with which a cluster was founded again, among the sorted lines about its starts and leaders:
-// those of a restore, and those without data after which the terms begin again. It compares only the terms of one member's own
-// lines, because the clocks have not been aligned yet.
+// rebootstraps finds the times when a cluster was bootstrapped again, and returns the members' starts for each. These
+// are either starts from a restored snapshot, or starts without data after which the terms begin again. lines are the
+// cluster's facts about starts and leaders, sorted by time. A member's terms are compared only with its own earlier
+// terms, because the clocks have not been aligned yet.
 func rebootstraps(lines []*fact.Fact) (groups [][]*fact.Fact) {
 	highest := map[fact.ID]uint64{} // each member's highest term in the current era
-	var emptied []*fact.Fact        // the starts without data of members that have had such a term
-	var restored map[fact.ID]bool   // the members that have been restored for the era; nil if it did not begin with a restore
+	var emptied []*fact.Fact        // the starts without data of members that had a term in this era
+	var restored map[fact.ID]bool   // the members restored in this era; nil unless it began with a restore
 	for _, f := range lines {
 		isOwn := func(start *fact.Fact) bool { return start.Member == f.Member }
 		switch before := highest[f.Member]; {
@@ -235,8 +238,9 @@ func rebootstraps(lines []*fact.Fact) (groups [][]*fact.Fact) {
 	return groups
 }
 
-// isRestoredIntoOldCluster reports whether a group of starts founds no cluster, because it is only the restore of a few members of one
-// that goes on: they follow its leader, or they never lead and crash at its call, or more members run through the restore and stay up.
+// isRestoredIntoOldCluster reports whether the starts only restored some members of a cluster that kept running, and so
+// began no new era. The evidence is that a restored member follows the old cluster's leader. If no restored member ever
+// leads, it is also enough that they crash (see dataLossCrash), or are outnumbered by members that stay up throughout.
 func isRestoredIntoOldCluster(logs *reading.Logs, starts, lines []*fact.Fact) bool {
 	restored, ranBefore, ranThrough := map[fact.ID]bool{}, map[fact.ID]bool{}, map[fact.ID]bool{}
 	for _, f := range starts {
@@ -249,7 +253,7 @@ func isRestoredIntoOldCluster(logs *reading.Logs, starts, lines []*fact.Fact) bo
 		switch {
 		case f.At < starts[0].At:
 			ranBefore[f.Member], ranThrough[f.Member] = true, p.To > starts[len(starts)-1].At
-		case followsOld: // It may lead later, as any member of the old cluster.
+		case followsOld: // Once it has rejoined the old cluster, a restored member may lead like any other.
 		case f.Kind == fact.BecameLeader && restored[f.Member] || f.ShowsLeader() && restored[f.Peer]:
 			return false
 		case f.ShowsLeader() && restored[f.Member] && ranThrough[f.Peer]:
@@ -269,7 +273,7 @@ func isRestoredIntoOldCluster(logs *reading.Logs, starts, lines []*fact.Fact) bo
 	})
 }
 
-// keyOf returns the cluster of a line. Its root is 0 if that is unknown.
+// keyOf returns the key of the cluster that a line belongs to. The key's root is 0 if the cluster is unknown.
 func (g *grouping) keyOf(f *fact.Fact) clusterKey {
 	p := g.logs.ProcessOf(f)
 	key, at := g.processKeys[p], f.At
@@ -282,7 +286,8 @@ func (g *grouping) keyOf(f *fact.Fact) clusterKey {
 	return g.inEra(key, at, p)
 }
 
-// inEra returns a key with the last era that has begun at a time, unless the process has logged the id of an older cluster.
+// inEra returns key with its era set to the one in effect at the given time. If the process has logged the id of an
+// older cluster, it uses that cluster's era instead.
 func (g *grouping) inEra(key clusterKey, at record.Time, p *reading.Process) clusterKey {
 	eras := g.eras[key]
 	key.era, _ = slices.BinarySearchFunc(eras, at+1, func(e era, at record.Time) int { return cmp.Compare(e.at, at) })

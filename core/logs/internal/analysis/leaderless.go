@@ -49,7 +49,8 @@ func findLeaderlessPeriods(an *Cluster) {
 			}
 		}
 	}
-	for _, l := range an.Leaderless { // A member without a leader logs all the time, so a silence is no part of the period.
+	// A member without a leader keeps logging elections, so end the period where its log goes silent.
+	for _, l := range an.Leaderless {
 		if p := l.Member.processAtOrAfter(l.From); p != nil && p.To < l.To-an.silenceMax() {
 			l.To = p.To
 		}
@@ -62,8 +63,8 @@ func (an *Cluster) IsIsolation(l *LeaderlessPeriod) bool {
 	return an.IsolationEnd(l)-l.From > an.ElectionTimeout
 }
 
-// IsolationEnd returns the end of the part of a leaderless period in which the other members still had a
-// leader. It returns l.from if there is no such part.
+// IsolationEnd returns the end of the part of a leaderless period in which the other members still had a leader. It
+// returns l.From if there is no such part.
 func (an *Cluster) IsolationEnd(l *LeaderlessPeriod) record.Time {
 	if isDuringShutdown(an, l.From) {
 		return l.From
@@ -104,7 +105,7 @@ func (an *Cluster) LeaderStayed(r *Leadership, l *LeaderlessPeriod) bool {
 	case foundLeader && l.FoundLine.Term == r.Term:
 		return true
 	case inTouch && slices.ContainsFunc(FactsBetween(l.Member.Facts, l.From, l.To-an.ElectionTimeout), isVoteResponse):
-		return false // Members that hear a leader don't answer a candidate.
+		return false // Members that still hear from a leader would have ignored the vote requests.
 	}
 	return r.Leader.HasLog && (r.Ended != nil || r == an.Final || logReaches(an, r.Leader, l.To))
 }

@@ -61,6 +61,7 @@ func marginsFrom(an *Cluster, at record.Time) []quorumMargin {
 	return an.Margins[max(next-1, 0):]
 }
 
+// SpareVotersAt returns how many more voters the cluster could have lost at a time. It is negative without a majority.
 func (an *Cluster) SpareVotersAt(at record.Time) int { return marginsFrom(an, at)[0].Spare }
 
 // ZeroMarginEnd returns the end of the period in which an absence left the cluster without a spare voter.

@@ -17,10 +17,10 @@ type Member struct {
 	OwnName       string            // the name that the member has in etcd; empty if unknown
 	Numbered      bool              // the lines give it no name, so it is called S1, S2 or the like
 	Address       string            // the host and port of its peer URL; empty if unknown
-	Settings      fact.Settings     // those of its last process, as far as any line shows them
+	Settings      fact.Settings     // the latest value of each setting that the logs show
 	Facts         []*fact.Fact      // the facts from the member's own log, sorted by time
 	Processes     []reading.Process // the member's etcd processes, as far as its log shows them
-	nonEtcdServer bool              // its program shares only the raft library with etcd
+	nonEtcdServer bool              // its program uses the raft library, but not etcd's server
 	HasLog        bool              // the member's own log is among those that were read
 
 	peerReports []*fact.Fact // the facts that other members logged about their connections to this one, sorted by time
@@ -34,17 +34,18 @@ type Member struct {
 	ClockError  record.Time // the uncertainty of ClockOffset
 }
 
-// LastStart returns the line with which the member's raft last started, or nil.
+// LastStart returns the member's last Started fact, or nil.
 func (m *Member) LastStart() *fact.Fact {
 	return lastOf(m.Facts, func(f *fact.Fact) bool { return f.Kind == fact.Started })
 }
 
-// hasServerLines reports whether a member's log has more than the lines of raft, which say nothing about a follower that stops.
+// hasServerLines reports whether a member's log has messages from the etcd server, and not only from raft. raft logs
+// nothing when a follower stops.
 func (m *Member) hasServerLines() bool {
 	return slices.ContainsFunc(m.Facts, func(f *fact.Fact) bool { return !f.Kind.IsFromRaft() })
 }
 
-// processAtOrAfter returns the member's first process whose lines reach a time, or nil.
+// processAtOrAfter returns the member's process at the given time, or else its next process, or nil.
 func (m *Member) processAtOrAfter(at record.Time) *reading.Process {
 	i, _ := slices.BinarySearchFunc(m.Processes, at, func(p reading.Process, at record.Time) int { return cmp.Compare(p.To, at) })
 	if i == len(m.Processes) {
@@ -70,8 +71,8 @@ func (an *Cluster) WriterOf(f *fact.Fact) *Member {
 	return memberNamed(an, name, f.At)
 }
 
-// memberNamed returns the member that had a name at a time, or nil. A replacement takes over the name when it is added or, if the logs
-// lack that, when it first runs.
+// memberNamed returns the member that had a name at the given time, or nil. A replacement takes over the name when it
+// is added or, if the logs don't show the addition, when it first runs.
 func memberNamed(an *Cluster, name string, at record.Time) (bearer *Member) {
 	var since record.Time
 	for _, m := range an.Members {
@@ -110,12 +111,13 @@ func (an *Cluster) TimeOf(f *fact.Fact) record.Time {
 	return f.At
 }
 
-// MembersWithoutLog returns the members whose logs are missing. The log of one that founded a cluster of its own counts.
+// MembersWithoutLog returns the members whose logs are missing. It omits a member whose log shows it bootstrapping a
+// cluster of its own.
 func (an *Cluster) MembersWithoutLog() []*Member {
 	return slices.DeleteFunc(slices.Clone(an.Members), func(m *Member) bool { return m.HasLog || len(an.Logs.OwnClusterStarts[m.ID]) > 0 })
 }
 
-// joinProcesses joins the parts of each member's processes.
+// joinProcesses merges the pieces of processes that rotated or cut logs have split up.
 func joinProcesses(an *Cluster) {
 	for _, m := range an.Members {
 		m.Processes = reading.JoinProcesses(m.Processes, m.refusedConnections)
@@ -138,7 +140,7 @@ func (an *Cluster) SnapshotReceiver(f *fact.Fact) *Member {
 	return m
 }
 
-// isOrReplaces reports whether a member is another, or has replaced it under the same name.
+// isOrReplaces reports whether m and other are the same member, or have the same name, as a replacement does.
 func (m *Member) isOrReplaces(other *Member) bool {
 	return m == other || other.OwnName != "" && m.OwnName == other.OwnName
 }
@@ -166,7 +168,7 @@ func identify(an *Cluster, f *fact.Fact) writer {
 	return writer{Name: name, File: s.File}
 }
 
-// IdentifyWriters returns those who wrote some lines.
+// IdentifyWriters returns the distinct writers of the lines.
 func (an *Cluster) IdentifyWriters(lines []*fact.Fact) (all []writer) {
 	seen := map[writer]bool{}
 	for i, f := range lines {

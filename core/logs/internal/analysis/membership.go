@@ -25,7 +25,8 @@ func (m Membership) equal(o Membership) bool {
 	return slices.Equal(m.Voters, o.Voters) && slices.Equal(m.Learners, o.Learners)
 }
 
-// findMemberships finds the membership changes. Replayed changes are ignored, except that the last one gives the initial membership.
+// findMemberships finds the membership changes. Changes that a starting process replays (see replayedChanges) are not
+// new, but the last of them gives the initial membership.
 func findMemberships(an *Cluster) {
 	replayed := replayedChanges(an.Facts)
 	seen := map[fact.ID]int{}          // for each member, how many of an.Memberships it has reported so far
@@ -34,7 +35,8 @@ func findMemberships(an *Cluster) {
 	var forced []*fact.Fact
 	for _, f := range an.Facts {
 		switch {
-		case f.Kind == fact.ForcedRestart && f.Member != 0: // Its replay ends with removals that have not happened before.
+		// A forced restart appends new removals to the changes that it replays.
+		case f.Kind == fact.ForcedRestart && f.Member != 0:
 			forced = append(forced, f)
 		case f.Kind == fact.Published && len(an.Memberships) == 0 && forced == nil:
 			complete = cmp.Or(latest[f.Member], complete)
@@ -94,7 +96,9 @@ func dropOtherMembers(an *Cluster, start *fact.Fact) {
 	for ; next > 1 && an.Memberships[next-1].At > start.At; next-- {
 		later := &an.Memberships[next-1]
 		for _, id := range slices.Concat(before.Voters, before.Learners) {
-			if id != start.Member && later.Proof.Kind != fact.SwitchedConfig { // Only raft's line lists the members itself.
+			// A SwitchedConfig line lists all members itself. Other memberships were derived from the previous one, and
+			// still contain the dropped members.
+			if id != start.Member && later.Proof.Kind != fact.SwitchedConfig {
 				*later = later.without(id)
 			}
 		}
@@ -109,11 +113,12 @@ func membershipOf(f *fact.Fact, at record.Time) Membership {
 	return Membership{At: at, Voters: f.Voters, Learners: f.Learners, Proof: f}
 }
 
-// replayMax is how long a process takes at most to log the old changes, once it has begun to.
+// replayMax is the longest time that a starting process takes to replay its old membership changes.
 const replayMax = 3 * record.Second
 
-// replayedChanges returns the lines about changes of the membership that are memories, not events. A starting process logs its
-// old changes again, with new timestamps, until it logs "published local member". A log may also begin in the middle of that.
+// replayedChanges returns the lines about membership changes that only replay old changes. A starting process logs its
+// old changes again, with new timestamps, until it logs "published local member". A log may also begin in the middle of
+// a replay.
 func replayedChanges(facts []*fact.Fact) map[*fact.Fact]bool {
 	type part struct {
 		member fact.ID
@@ -148,7 +153,8 @@ func replayedChanges(facts []*fact.Fact) map[*fact.Fact]bool {
 			settle(s, s.from+replayMax)
 			s.known = f.At > s.from+replayMax || s.replaying
 		case fact.LostQuorum:
-			if len(s.early) <= 2 { // It has led since before its log begins, and these are the lines of one change.
+			// The member was already leader, so it is not starting. One real change logs up to two lines.
+			if len(s.early) <= 2 {
 				settle(s, -1)
 			}
 		case fact.SwitchedConfig, fact.AddedMember, fact.PromotedMember, fact.RemovedMember:
@@ -174,7 +180,7 @@ func membershipsFromServerLines(an *Cluster, replayed map[*fact.Fact]bool) {
 	for _, f := range an.Facts {
 		switch f.Kind {
 		case fact.AddedMember, fact.PromotedMember, fact.RemovedMember:
-			if an.IsMixed() { // It doesn't show who is starting, and so repeats old changes.
+			if an.IsMixed() { // A mixed stream doesn't show who is starting, so any change may be a replay.
 				continue
 			}
 			first := changed[f.Peer] == fact.None

@@ -89,13 +89,13 @@ func nameMembers(an *Cluster, orphans []*fact.Fact) {
 	}
 }
 
-// urlsOf returns the peer URLs that an initial cluster has for a name.
+// urlsOf returns the peer URLs that --initial-cluster lists for a name. names maps URLs to names.
 func urlsOf(names map[string]string, name string) string {
 	urls := slices.DeleteFunc(slices.Sorted(maps.Keys(names)), func(url string) bool { return names[url] != name })
 	return strings.Join(urls, ",")
 }
 
-// hostOf returns the host and port of the first URL in a text, or "" if they are not safe in a sentence.
+// hostOf returns the host and port of the first URL in a text, or "" if they are not safe to print in a report.
 func hostOf(urls string) string {
 	_, rest, _ := strings.Cut(urls, "://")
 	if end := strings.IndexAny(rest, `/ ,"\`); end >= 0 {
@@ -140,7 +140,7 @@ func setName(an *Cluster, id fact.ID, name string) {
 	}
 }
 
-// IsName reports whether a text is safe as a name in a sentence and in a script.
+// IsName reports whether a text is safe to use as a name in a report and in a generated script.
 func IsName(text string) bool { return len(text) <= nameBytesMax && quote.IsWord(text) }
 
 // CompareNames puts members without a name last, and etcd-2 before etcd-10.

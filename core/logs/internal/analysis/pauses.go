@@ -7,8 +7,8 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// findPauses finds the moments at which members probably woke from a pause. Their deadlines have all passed, so the connections to
-// all peers time out together, although nothing is wrong with the peers and new connections work at once.
+// findPauses finds the moments at which members probably resumed after being frozen. All of a member's network
+// deadlines have passed by then, so its connections to all peers time out together, and new connections work at once.
 func findPauses(an *Cluster) {
 	checked := map[fact.ID]record.Time{}
 	for _, f := range an.Facts {
@@ -33,8 +33,9 @@ func findPauses(an *Cluster) {
 
 func isTimeout(f *fact.Fact) bool { return f.IsBreak() && f.Fault == fact.FaultTimeout && f.Peer != 0 }
 
-// mayHaveWoken reports whether a member may have woken from a pause just before the logs end: its connection to the leader has timed
-// out, or a peer that it had not missed has given up on an old connection and made a new one.
+// mayHaveWoken reports whether a member may have resumed after a pause just before the logs end. Either its connection
+// to the leader has just timed out, or it has just got a new connection to a peer that it considered connected all
+// along.
 func mayHaveWoken(an *Cluster, m, leader *Member) bool {
 	recent := an.End - an.silenceMax()
 	missesLeader := func(f *fact.Fact) bool { return f.Member == 0 && isTimeout(f) && f.Peer == leader.ID }

@@ -13,10 +13,10 @@ import (
 // Program is what a report needs to know about a program that uses etcd's raft library.
 type Program struct {
 	Name       string
-	memberNoun string      // its word for a numbered member
-	Groups     string      // its word for several raft groups
-	timeout    record.Time // the shortest election timeout that its releases have by default
-	Status     string      // how to see its members
+	memberNoun string      // what it calls a member, such as "node"; empty if members have names
+	Groups     string      // what it calls its raft groups, such as "ranges"
+	timeout    record.Time // the shortest default election timeout among its releases
+	Status     string      // advice on how to list its members
 }
 
 var Programs = [...]Program{
@@ -64,8 +64,8 @@ func (an *Cluster) AssumesElectionTimeout() bool {
 	})
 }
 
-// Group returns the raft group that an analysis is about. Without facts, that is the first other program in the logs, if they
-// have no facts of etcd.
+// Group returns the raft group that the cluster represents. If the cluster has no facts, only the program is set: the
+// first one in the logs that is not etcd, if there is any.
 func (an *Cluster) Group() reading.RaftGroup {
 	r := an.Logs
 	switch {
@@ -79,7 +79,8 @@ func (an *Cluster) Group() reading.RaftGroup {
 	return reading.RaftGroup{Program: r.Streams[max(i, 0)].Program}
 }
 
-// CountCampaigns counts a group's campaigns: all, and those since the last line that shows a leader.
+// CountCampaigns returns how many elections were started in total, and how many of them after the last evidence of a
+// leader.
 func (an *Cluster) CountCampaigns() (all, open int) {
 	led := record.Time(-1)
 	for _, f := range an.Facts {
@@ -100,7 +101,8 @@ func (an *Cluster) CountCampaigns() (all, open int) {
 // ReportedGroupsMax limits the raft groups that get a report. A node of CockroachDB has tens of thousands.
 const ReportedGroupsMax = 5
 
-// selectGroups keeps every cluster of etcd, and then the most troubled groups of other programs, the worst first.
+// selectGroups keeps every etcd cluster, but only the ReportedGroupsMax raft groups of other programs that have the
+// most failing elections, the worst first.
 func (s *survey) selectGroups() {
 	type ranked struct {
 		*Cluster

@@ -18,10 +18,12 @@ func (an *Cluster) RemovedAt(m *Member) record.Time {
 	return 0
 }
 
-// isPartOfRemoval reports whether a line belongs to the normal removal of a running member: that ends with an error, and its peers
-// turn away its last calls. The lines of a later start don't.
+// isPartOfRemoval reports whether a line is a normal effect of removing a running member: the member exits with an
+// error, and its peers reject its last requests. It returns false for the same errors if the member is started again
+// later.
 func isPartOfRemoval(an *Cluster, f *fact.Fact) bool {
-	if f.Sign == 0 || len(an.Leaderships) == 0 { // In an excerpt, the end of the member is what the reader asks about.
+	// In an excerpt without any leader, the member's exit is probably what the user wants explained.
+	if f.Sign == 0 || len(an.Leaderships) == 0 {
 		return false
 	}
 	isNear := func(m *Member, limit record.Time) bool {
@@ -42,14 +44,14 @@ func isPartOfRemoval(an *Cluster, f *fact.Fact) bool {
 	return false
 }
 
-// IsLeaderRemoved reports whether a gap began with the removal of a running leader, which hands over to nobody. A follower may only
-// notice that when its election timeout is over.
+// IsLeaderRemoved reports whether a gap began with the removal of a running leader. A removed leader doesn't transfer
+// leadership, so followers may not notice until their election timeout expires.
 func (an *Cluster) IsLeaderRemoved(g *LeaderGap) bool {
 	at := an.RemovedAt(g.Before.Leader)
 	return at > 0 && at <= g.From+clockNoise && at > g.From-an.silenceMax()
 }
 
-// FollowsRemoval reports whether a gap is only the election after such a removal.
+// FollowsRemoval reports whether a gap is just the normal election after the leader was removed.
 func (an *Cluster) FollowsRemoval(g *LeaderGap) bool {
 	return g.Cause != CauseTransfer && g.After != nil && g.Length() < an.GracePeriod() && an.IsLeaderRemoved(g)
 }

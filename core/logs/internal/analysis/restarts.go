@@ -9,7 +9,8 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// Lifeline has the processes of one member, or of one writer without an id: a process that fails at its start logs none.
+// Lifeline lists the successive processes of one server. ID is 0 if they can't be attributed to a member, for example
+// because they failed before logging an id.
 type Lifeline struct {
 	ID        fact.ID
 	mixed     bool              // several members wrote the lines
@@ -38,7 +39,7 @@ func (s *survey) findLifelines() {
 	}
 }
 
-// unknownWriters returns a lifeline for each log of etcd with processes that no member can be given.
+// unknownWriters returns a lifeline for each etcd log with processes that can't be attributed to a member.
 func (s *survey) unknownWriters() (all []*Lifeline) {
 	type writer struct{ log, name string }
 	byWriter := map[writer]*Lifeline{}
@@ -75,8 +76,8 @@ func (an *Cluster) ShowsStart() bool {
 // container again, and its probes may take almost as long to give up.
 const loopPauseMax = 10 * record.Minute
 
-// lastLoop returns the processes of the last restart loop, or nil. They all ended in the same way: twice with an error, or three times
-// by a signal or without a word.
+// lastLoop returns the processes of the last restart loop, or nil. A loop is a series of processes that ended in the
+// same way: at least two with an error, or at least three by a signal, or at least three without logging an exit.
 func (l *Lifeline) lastLoop() (loop []reading.Process) {
 	if l.mixed {
 		return nil

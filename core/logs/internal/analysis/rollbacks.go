@@ -10,42 +10,46 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// Rollback has the details of a finding about members that came back empty or with older data under their old ids. Its lines are
-// their starts. Such a member has forgotten writes that it acknowledged, so its vote can elect a leader that lacks them.
+// Rollback has the details of a finding about members that restarted under their old ids with an empty or outdated data
+// directory. Such a member has lost writes that it acknowledged, so its vote can elect a leader that lacks them.
+//
+// Finding.Members, Finding.Lines and Proofs are parallel slices. Finding.Lines has the line in which each member
+// restarted.
 type Rollback struct {
-	Proofs  []*fact.Fact // for each start, a line that shows that the member has had more
+	Proofs  []*fact.Fact // for each member, a line that proves that it had more data before the restart
 	Elected *Leadership  // the first leader that needed the vote of such a member; may be nil
-	Holders []*Member    // the members that may have the only copy of a write
+	Holders []*Member    // the intact members that did not vote for Elected; only they may have the lost writes
 	Outcome RollbackOutcome
 }
 
-// RollbackOutcome says what has become of the writes that a member has forgotten.
+// RollbackOutcome says whether the cluster still has the writes that a member lost.
 type RollbackOutcome uint8
 
 const (
-	WritesKept    RollbackOutcome = iota // the others have a leader that did not need its vote, or it has caught up or been removed
+	WritesKept    RollbackOutcome = iota // a leader was elected without the member, or it caught up or was removed
 	WritesUnknown                        // the logs don't show whether the others still have their leader
-	WritesAtRisk                         // they may exist only on the holders, and a start can overwrite them
-	WritesGone                           // no member is left that may have them
+	WritesAtRisk                         // only Holders may have the writes, and starting a member can overwrite them
+	WritesGone                           // no remaining member can have the writes
 )
 
-// savedState is what a member has surely had on its disk. raft logs a term or an entry before it is saved, and a crash or a new leader
-// can take those back, so few lines count.
+// savedState is the term and commit index that a member has certainly had on disk, with the line that proves it. Few
+// lines are proof, because raft logs a term or an entry before saving it: a crash can still lose it, and a new leader
+// can overwrite the entry.
 type savedState struct {
 	term, commit uint64
 	proof        *fact.Fact
 }
 
-// dataLoss is one member's time without data that it once had.
+// dataLoss describes a member that restarted with less data than it had saved before.
 type dataLoss struct {
-	start     *fact.Fact
-	had       savedState
-	votes     map[uint64]bool // the terms in which it voted meanwhile
-	joined    bool            // it has since applied the leader's entries
+	start     *fact.Fact      // the line that raft logged at the restart
+	had       savedState      // the state before the restart
+	votes     map[uint64]bool // the terms in which the member voted before it recovered
+	joined    bool            // the member has applied the leader's entries since the restart
 	recovered bool
 }
 
-// addRollback adds a finding with a *Rollback.
+// addRollback adds a finding with a *Rollback if any member restarted with less data than it had before.
 func addRollback(an *Cluster) {
 	if an.Group().Program != record.Etcd || an.Has(func(f *Finding) bool { return f.ID == IDPartlyRestored || f.ID == IDNewCluster }) {
 		return
@@ -55,9 +59,11 @@ func addRollback(an *Cluster) {
 		return
 	}
 	elected, voters := electionWithLostData(an, all)
-	an.Findings = slices.DeleteFunc(an.Findings, func(f *Finding) bool { // The restore of some members is not the cluster's origin.
+	// If a restore rolled back a member, withdraw the finding of addOrigin that the whole cluster was restored.
+	an.Findings = slices.DeleteFunc(an.Findings, func(f *Finding) bool {
 		return f.ID == IDRestored && slices.ContainsFunc(all, func(r *dataLoss) bool { return r.start == f.Lines[0] })
 	})
+	// A loss no longer matters if the member has recovered or been removed, unless its vote helped to elect a leader.
 	isSettled := func(r *dataLoss) bool {
 		return (r.recovered || an.WasRemoved(an.ByID[r.start.Member])) && (elected == nil || !r.votes[elected.Term])
 	}
@@ -80,7 +86,8 @@ func addRollback(an *Cluster) {
 		found.Over = true
 	case an.KnowsVoters && len(details.Holders) == 0:
 		found.Over, details.Outcome = true, WritesGone
-	case elected == nil && hasIndependentLeader(an, found.Members):
+	//
+	case elected == nil && hasIndependentLeader(an, found.Members): // The outcome is WritesKept.
 	case elected == nil && mayStillHaveLeader(an, found.Lines):
 		details.Outcome = WritesUnknown
 	default:
@@ -89,7 +96,10 @@ func addRollback(an *Cluster) {
 	addFinding(an, found)
 }
 
-// hasIndependentLeader reports whether another member leads at the end, and the logs would show it if one of some members had voted for it.
+// hasIndependentLeader reports whether the cluster ends with a working leader that was elected without the given
+// members. The caller has found no election that needed their votes. This function checks that none of them is the
+// leader, and that no such vote can be missing from the logs: each member's log reaches the election, or the member was
+// absent then.
 func hasIndependentLeader(an *Cluster, members []*Member) bool {
 	l := an.WorkingLeadership()
 	return l != nil && !slices.ContainsFunc(members, func(m *Member) bool {
@@ -97,8 +107,10 @@ func hasIndependentLeader(an *Cluster, members []*Member) bool {
 	})
 }
 
-// mayStillHaveLeader reports whether the logs leave open who leads at the end, although a leader has called the one member with these
-// starts, or only because they are mixed.
+// mayStillHaveLeader reports whether the other members may still have a leader, although the logs don't prove it.
+// starts are the restarts that lost data. Unless the logs rule out a leader, there are two such cases: the logs are
+// mixed, or only one member lost data and it crashed in a way that shows that its peers were running (see
+// dataLossCrash).
 func mayStillHaveLeader(an *Cluster, starts []*fact.Fact) bool {
 	if an.LacksMajority() || an.EndsLeaderless() || len(an.Shutdown) > 0 {
 		return false
@@ -106,13 +118,15 @@ func mayStillHaveLeader(an *Cluster, starts []*fact.Fact) bool {
 	return an.IsMixed() || len(starts) == 1 && dataLossCrash(an.Logs, starts[0]) != nil
 }
 
-// findDataLosses compares each start with what earlier lines show about the member's data.
+// findDataLosses finds the restarts at which a member had lost data. It tracks what each member must have saved, and
+// compares that with the term and last index that raft logs at startup.
 func findDataLosses(an *Cluster) (all []*dataLoss) {
 	saved := map[fact.ID]savedState{}
 	leaders := map[fact.ID]*fact.Fact{} // the first leader that each member's current process has known
 	active := map[fact.ID]*fact.Fact{}  // the last line in which each member led, followed or voted
-	terms := map[fact.ID][]*fact.Fact{} // the lines in which each member has named its term since it started
-	open := map[fact.ID]*dataLoss{}
+	terms := map[fact.ID][]*fact.Fact{} // the lines that show each member's term since its last start
+	//
+	open := map[fact.ID]*dataLoss{} // the losses from which members have not recovered yet
 	save := func(id fact.ID, term uint64, proof *fact.Fact) {
 		if s := saved[id]; term > s.term || proof.Commit > s.commit {
 			saved[id] = savedState{max(s.term, term), max(s.commit, proof.Commit), proof}
@@ -144,9 +158,12 @@ func findDataLosses(an *Cluster) (all []*dataLoss) {
 			leaders[f.Member], active[f.Member], active[f.Peer] = cmp.Or(leaders[f.Member], f), f, f
 		case f.Kind == fact.Published && leaders[f.Member] != nil:
 			save(f.Member, leaders[f.Member].Term, leaders[f.Member])
-		case f.Kind == fact.GotVote && !f.PreVote && f.Peer != f.Member: // Both have saved the term before they sent anything.
+		// Both the candidate and the voter saved the term before they sent their messages.
+		case f.Kind == fact.GotVote && !f.PreVote && f.Peer != f.Member:
 			save(f.Member, f.Term, f)
-			if own := terms[f.Peer]; len(own) > 0 && own[len(own)-1].Term == f.Term { // Clocks may differ, so its own log must agree.
+			// The voter's own log must have reached this term too. Otherwise clock skew could put the vote on the wrong
+			// side of a restart.
+			if own := terms[f.Peer]; len(own) > 0 && own[len(own)-1].Term == f.Term {
 				save(f.Peer, f.Term, f)
 			}
 			active[f.Peer] = f
@@ -161,7 +178,9 @@ func findDataLosses(an *Cluster) (all []*dataLoss) {
 // saveDelayMax is how long a member may take to save a term that it has logged.
 const saveDelayMax = 2 * record.Second
 
-// lostTerm returns the first line with a higher term than start. It returns nil unless the member then ran long enough to save that term.
+// lostTerm returns a line that proves that a member had saved a higher term than the one with which it restarts, or
+// nil. lines are from before the restart. The first line with a higher term is proof if the member kept running for
+// saveDelayMax afterwards.
 func lostTerm(an *Cluster, start *fact.Fact, lines []*fact.Fact) *fact.Fact {
 	i := slices.IndexFunc(lines, func(f *fact.Fact) bool { return f.Term > start.Term })
 	if i < 0 {
@@ -171,17 +190,21 @@ func lostTerm(an *Cluster, start *fact.Fact, lines []*fact.Fact) *fact.Fact {
 	p := m.processAtOrAfter(lines[i].At)
 	hasLogged := p != nil && due < p.To && p.To < start.At
 	a := First(an.AbsencesStartingIn(lines[i].At-saveDelayMax, start.At), func(a *Absence) bool { return a.Member == m })
-	isEndSeen := a != nil && a.seenBreak && a.Disconnect.Fault != fact.FaultTimeout // A healthy member may log nothing for hours.
+	// A healthy member may log nothing for hours, so also use the time at which a peer saw its connection break.
+	isEndSeen := a != nil && a.seenBreak && a.Disconnect.Fault != fact.FaultTimeout
 	if hasLogged || isEndSeen && a.From > due {
 		return lines[i]
 	}
 	return nil
 }
 
-// lostState returns what a member had before a start that lacks it, and otherwise a state without a proof. active may be nil.
+// lostState checks whether a member lost data at the given start. If so, it returns the state that the member had
+// before. Otherwise the proof in the result is nil. active is the last line in which the member led, followed or voted,
+// or nil.
 func lostState(an *Cluster, start *fact.Fact, saved savedState, active *fact.Fact) savedState {
 	if active != nil && (IsFirstStart(start) || start.IsRestoredStart()) {
-		// If the member's own log has that term only later, the peer's clock is behind.
+		// A member that starts empty or restored has lost data if it was active before. But if active is a peer's line,
+		// and the member's own log shows that term after the start, the peer's clock may just be behind.
 		comesLater := func(f *fact.Fact) bool { return f.Term == active.Term && f.At >= start.At }
 		if active.Member == start.Member || !slices.ContainsFunc(an.ByID[start.Member].Facts, comesLater) {
 			saved.term, saved.proof = max(saved.term, active.Term), active
@@ -193,7 +216,8 @@ func lostState(an *Cluster, start *fact.Fact, saved savedState, active *fact.Fac
 	return saved
 }
 
-// dataLossCrash returns the line with which a process ends soon after its start because a leader counts on entries that it lacks, or nil.
+// dataLossCrash returns the error with which a process crashed soon after its start because its peers expected data
+// that it lacks, such as "tocommit is out of range". It returns nil if there is no such crash.
 func dataLossCrash(logs *reading.Logs, start *fact.Fact) *fact.Fact {
 	f := logs.ProcessOf(start).Cause
 	if f == nil || logs.Streams[start.Stream].Mixed || f.At-start.At > reading.SilenceMax {
@@ -205,8 +229,9 @@ func dataLossCrash(logs *reading.Logs, start *fact.Fact) *fact.Fact {
 	return f
 }
 
-// isRecoveredBy reports whether a member's line shows that it has its data again, from the leader or from its old folder. Catching up doesn't
-// cure a restored member: it applies the leader's entries to a database that already has some of them.
+// isRecoveredBy reports whether a member's line shows that it has its data again, either from the leader or by
+// restarting with its old data directory. It also updates r.joined. Catching up doesn't repair a restored member,
+// because it applies the leader's entries to a database that already contains some of them.
 func (r *dataLoss) isRecoveredBy(f *fact.Fact) bool {
 	r.joined = r.joined || f.Kind == fact.Published
 	isLevel := f.Last.Term >= max(r.had.term, r.start.Last.Term+1) && f.Last.Index >= r.had.commit
@@ -228,8 +253,9 @@ func voterOf(f *fact.Fact) fact.ID {
 	return 0
 }
 
-// electionWithLostData returns the first leadership for which a member voted without its data, and those who voted for it. It skips
-// one for which the intact members are known to have been enough.
+// electionWithLostData returns the first leadership that got a vote from a member that had lost data. It skips
+// elections in which the intact voters are known to have been a quorum by themselves. It also returns the members that
+// voted for that leader, or whose Raft logs would have allowed them to.
 func electionWithLostData(an *Cluster, all []*dataLoss) (*Leadership, []*Member) {
 	for _, l := range an.Leaderships {
 		voters := []*Member{l.Leader}
@@ -240,7 +266,9 @@ func electionWithLostData(an *Cluster, all []*dataLoss) (*Leadership, []*Member)
 		}
 		for _, f := range FactsBetween(an.Facts, l.From-an.ElectionTimeout, l.From+an.ElectionTimeout) {
 			hasNoNewerEntry := f.Kind == fact.RefusedVote && f.Peer == l.Leader.ID && f.Term == l.Term && !f.Last.Newer(f.PeerLast)
-			if m := an.ByID[f.Member]; hasNoNewerEntry && m != nil && !slices.Contains(voters, m) { // It had only voted for another.
+			// m refused only because it had voted for another candidate. Its Raft log is no newer than the leader's, so
+			// count it as a voter.
+			if m := an.ByID[f.Member]; hasNoNewerEntry && m != nil && !slices.Contains(voters, m) {
 				voters = append(voters, m)
 			}
 		}

@@ -9,7 +9,8 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// collectSettings takes the member's settings from its latest processes. peerURLs are those that other lines give it.
+// collectSettings merges the settings of the member's processes, preferring the latest. peerURLs is the fallback if
+// none of them logged its peer URLs.
 func (m *Member) collectSettings(peerURLs string) {
 	m.Settings.PeerURLs = fact.JoinURLs(peerURLs)
 	for _, p := range slices.SortedStableFunc(slices.Values(m.Processes), func(a, b reading.Process) int { return cmp.Compare(a.From, b.From) }) {
@@ -47,7 +48,8 @@ func (an *Cluster) Release() (newest fact.Release) {
 	return newest
 }
 
-// ShowsSettings reports whether a process has logged its data folder, and so would also show a distribution.
+// ShowsSettings reports whether a process has logged its data directory. If so, the logs would also reveal a
+// Distribution.
 func (an *Cluster) ShowsSettings() bool {
 	return slices.ContainsFunc(lastSettings(an), func(s fact.Settings) bool { return s.DataDir != "" })
 }

@@ -11,7 +11,8 @@ import (
 // relatedClustersMax bounds the work of findRelatives, which compares each cluster with each other.
 const relatedClustersMax = 200
 
-// findRelatives finds the clusters of etcd that have replaced others, and those that have split. The clusters must be sorted by time.
+// findRelatives sets Successor, predecessor, survivor and siblings for the etcd clusters. The clusters must be sorted
+// by time.
 func (s *survey) findRelatives() {
 	all := slices.DeleteFunc(slices.Clone(s.clusters), func(an *Cluster) bool {
 		return !isReportable(an) || an.Group().Program != record.Etcd
@@ -20,7 +21,8 @@ func (s *survey) findRelatives() {
 	for _, next := range all {
 		for _, old := range all {
 			if old != next && next.Successor != old && isReplacedBy(old, next) {
-				if old.Successor = cmp.Or(old.Successor, next); old.Start < next.Start { // Otherwise its members have only returned.
+				// If next is the older cluster, the members have only returned to it.
+				if old.Successor = cmp.Or(old.Successor, next); old.Start < next.Start {
 					next.predecessor = old
 				}
 			}
@@ -42,7 +44,8 @@ func (s *survey) findRelatives() {
 	}
 }
 
-// isReplacedBy reports whether members of a cluster have gone on in another, and the rest had stopped before or is too small for a majority.
+// isReplacedBy reports whether next has replaced old: some members of old have moved to next, and either the others had
+// already stopped, or those that moved are a majority.
 func isReplacedBy(old, next *Cluster) bool {
 	moved, staying := 0, 0
 	for _, m := range old.Members {
@@ -71,9 +74,10 @@ func survivesRestore(old, next *Cluster) bool {
 	return hasSplitOff(old, next) || slices.ContainsFunc(next.Facts, keptID)
 }
 
-// continuesAs reports whether a member of another cluster is the same server, later.
+// continuesAs reports whether next, a member of another cluster, is the same server as m at a later time.
 func (m *Member) continuesAs(next *Member) bool {
-	hasRun := slices.ContainsFunc(next.Facts, func(f *fact.Fact) bool { return f.Kind.IsFromRaft() }) // A start without data asks any peer for its cluster.
+	// A process without data may log the cluster of any peer that it asks, so require that it ran raft.
+	hasRun := slices.ContainsFunc(next.Facts, func(f *fact.Fact) bool { return f.Kind.IsFromRaft() })
 	if !hasRun || len(m.Processes) == 0 || len(next.Processes) == 0 || m.Processes[len(m.Processes)-1].To >= next.Processes[0].From {
 		return false
 	}
@@ -86,7 +90,8 @@ func (m *Member) continuesAs(next *Member) bool {
 // differ reports whether two settings are both known, and different.
 func differ(a, b string) bool { return a != "" && b != "" && a != b }
 
-// areSiblings reports whether two clusters were one, or have a member with the same id under different names.
+// areSiblings reports whether two clusters stem from the same cluster, or have a member with the same id under
+// different names.
 func areSiblings(a, b *Cluster) bool {
 	if a.predecessor != nil && a.predecessor == b.predecessor {
 		return true
@@ -103,7 +108,8 @@ func areSiblings(a, b *Cluster) bool {
 	})
 }
 
-// hasSplitOff reports whether a member of a cluster, or one that it has forced out, has been restored into another one.
+// hasSplitOff reports whether a member of old has been restored into next. A removed member counts only if the last
+// membership of old comes from a forced restart.
 func hasSplitOff(old, next *Cluster) bool {
 	hasMoved := func(m *Member) bool {
 		isFree := old.WasRemoved(m) && !old.MembershipAt(old.End).IsForced()
@@ -112,7 +118,8 @@ func hasSplitOff(old, next *Cluster) bool {
 	return slices.ContainsFunc(next.Facts, (*fact.Fact).IsRestoredStart) && slices.ContainsFunc(old.Members, hasMoved)
 }
 
-// fitsLifetime reports whether a line without an id can be the cluster's, as far as its time shows.
+// fitsLifetime reports whether a line without a member id can belong to the cluster, judging by its time: it must not
+// fall into the time of the cluster's predecessor or successor.
 func fitsLifetime(an *Cluster, at record.Time) bool {
 	isEarlier := an.predecessor != nil && at > 0 && at <= an.predecessor.End && at < an.Start
 	isLater := an.Successor != nil && at >= an.Successor.Start && at > an.End

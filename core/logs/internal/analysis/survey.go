@@ -18,7 +18,7 @@ type survey struct {
 	possibleClusters func(reading.Origin) []*Cluster // see clustersByOrigin
 }
 
-// Analyse returns the clusters in finished logs that are worth a report, sorted by time.
+// Analyse returns the clusters that are worth a report, sorted by time. logs.Finish must have been called.
 func Analyse(logs *reading.Logs) (all []*Cluster) {
 	s := &survey{logs: logs, ofEtcd: logs.FilesFromEtcd()}
 	s.groupByCluster()

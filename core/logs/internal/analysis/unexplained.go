@@ -12,13 +12,13 @@ import (
 // unexplainedLines are the warnings that an analysis does not account for.
 type unexplainedLines struct {
 	byTemplate map[string]*reading.TemplateCount
-	Dropped    int // the number of lines that were only counted, because their templates were evicted
+	Dropped    int // the number of lines that were only counted, because there were too many templates to store
 }
 
 // Any reports whether there is at least one unexplained line.
 func (u *unexplainedLines) Any() bool { return len(u.byTemplate) > 0 || u.Dropped > 0 }
 
-// HasWarnings reports whether an unexplained line has a level that shows trouble.
+// HasWarnings reports whether any unexplained line has a log level that indicates a problem.
 func (u *unexplainedLines) HasWarnings() bool {
 	return u.Dropped > 0 || len(u.byTemplate) > 0 && u.Sorted()[0].Severity < reading.SeverityUnknown
 }
@@ -106,7 +106,8 @@ func (s *survey) findSigns() {
 	}
 }
 
-// withoutMentions removes the signs within prose, if a real line shows a trouble that is at least as serious.
+// withoutMentions removes the signs that are only quoted in prose, such as a person's notes, if a real log line shows a
+// problem that is at least as serious.
 func withoutMentions(signs []*fact.Fact) []*fact.Fact {
 	worst := cause.Symptom + 1
 	for _, f := range signs {
