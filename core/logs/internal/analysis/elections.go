@@ -216,7 +216,7 @@ func endsTerm(f *fact.Fact, term uint64) bool {
 func markUncertainElectionTimes(an *Cluster) {
 	inTouch := map[*fact.Fact]bool{}
 	for _, l := range an.Leaderless {
-		inTouch[l.FoundLine] = !l.wasIsolated(an.ElectionTimeout) && l.LostLine.Peer != l.Member.ID
+		inTouch[l.FoundLine] = !l.wasOutOfContact(an.ElectionTimeout) && l.LostLine.Peer != l.Member.ID
 	}
 	for _, r := range an.Leaderships {
 		t := an.WinningCandidacy(r)

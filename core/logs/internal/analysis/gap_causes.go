@@ -39,11 +39,11 @@ func findCause(an *Cluster, g *LeaderGap) {
 		g.Evidence = append(g.Evidence, l.LostLine)
 		switch {
 		case l.Member == leader || g.BeganEarlier:
-		case l.wasIsolated(an.ElectionTimeout) && l.FoundLine != nil && l.FoundLine.At == l.firstContact:
+		case l.wasOutOfContact(an.ElectionTimeout) && l.FoundLine != nil && l.FoundLine.At == l.firstContact:
 			g.BeganEarlier, g.MissedBy = true, l.Member
-		case l.wasIsolated(an.ElectionTimeout) && l.firstContact < an.End && !an.PreVote:
+		case l.wasOutOfContact(an.ElectionTimeout) && l.firstContact < an.End && !an.PreVote:
 			g.BeganEarlier, g.Disruptor = true, l.Member
-		case l.wasIsolated(an.ElectionTimeout), mayBeTransfer(an, g, l):
+		case l.wasOutOfContact(an.ElectionTimeout), mayBeTransfer(an, g, l):
 			g.BeganEarlier = true
 		default: // the follower had already waited one election timeout before it reported the loss
 			g.From, g.BeganEarlier = max(noticed-an.ElectionTimeout, r.From), true
@@ -86,7 +86,7 @@ func delayedVoteRequests(an *Cluster, before record.Time) *fact.Fact {
 // leaderLossTime returns the earliest time at which a leaderless period is evidence that the whole cluster had no
 // leader. For a member that was out of contact, that is when it reached its peers again.
 func leaderLossTime(an *Cluster, l *LeaderlessPeriod) record.Time {
-	if l.wasIsolated(an.ElectionTimeout) && l.LostLine.Peer != l.Member.ID {
+	if l.wasOutOfContact(an.ElectionTimeout) && l.LostLine.Peer != l.Member.ID {
 		return l.firstContact
 	}
 	return l.From
@@ -272,7 +272,9 @@ func detectStall(an *Cluster, g *LeaderGap, noticed record.Time) bool {
 
 func detectUnreachable(an *Cluster, g *LeaderGap, noticed record.Time) bool {
 	for _, f := range FactsBetween(g.Before.Leader.peerReports, noticed-an.GracePeriod()/2, g.To+an.GracePeriod()) {
-		cutOff := func(l *LeaderlessPeriod) bool { return l.Member.ID == f.Member && l.wasIsolated(an.ElectionTimeout) }
+		cutOff := func(l *LeaderlessPeriod) bool {
+			return l.Member.ID == f.Member && l.wasOutOfContact(an.ElectionTimeout)
+		}
 		if f.Fault == fact.FaultTimeout && !slices.ContainsFunc(leaderlessStartingIn(an, g.Before.From, g.To), cutOff) && blamesPeer(an, f) {
 			g.Cause, g.Evidence = CauseUnreachable, []*fact.Fact{f}
 			return true

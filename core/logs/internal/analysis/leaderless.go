@@ -20,9 +20,9 @@ type LeaderlessPeriod struct {
 	firstContact record.Time
 }
 
-// wasIsolated reports whether the member heard from no other member for longer than an election
+// wasOutOfContact reports whether the member heard from no other member for longer than an election
 // timeout.
-func (l *LeaderlessPeriod) wasIsolated(timeout record.Time) bool {
+func (l *LeaderlessPeriod) wasOutOfContact(timeout record.Time) bool {
 	return l.firstContact-l.From > timeout
 }
 
@@ -79,7 +79,7 @@ func (an *Cluster) IsolationEnd(l *LeaderlessPeriod) record.Time {
 		}
 		until = min(until, max(g.From, l.From))
 	}
-	if r := an.LeaderAt(l.From); r == nil || !an.LeaderStayed(r, l) && !l.wasIsolated(an.ElectionTimeout) {
+	if r := an.LeaderAt(l.From); r == nil || !an.LeaderStayed(r, l) && !l.wasOutOfContact(an.ElectionTimeout) {
 		return l.From
 	}
 	return until
@@ -98,7 +98,7 @@ func logReaches(an *Cluster, m *Member, at record.Time) bool {
 // LeaderStayed reports whether a leader kept its role while another member had lost it.
 func (an *Cluster) LeaderStayed(r *Leadership, l *LeaderlessPeriod) bool {
 	foundLeader := l.FoundLine != nil && l.FoundLine.Kind != fact.Started // A restart only repeats the term.
-	inTouch := !l.wasIsolated(an.ElectionTimeout)
+	inTouch := !l.wasOutOfContact(an.ElectionTimeout)
 	switch {
 	case r.Leader == l.Member, foundLeader && l.FoundLine.Term > r.Term && inTouch:
 		return false
