@@ -158,7 +158,7 @@ func (an *Cluster) IsPlanned(a *Absence) bool {
 	switch {
 	case a.Returned && a.Ending == EndSignal:
 		return true
-	case a.Returned && a.IsGraceful(): // No signal was logged, so the stop may be part of a restart loop.
+	case a.Returned && a.IsGraceful(): // Without a logged signal, only the peers' logs may reveal a restart loop.
 		return !isInRestartLoop(an, a)
 	case slices.Contains(an.Shutdown, a):
 		return true

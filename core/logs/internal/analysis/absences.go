@@ -362,9 +362,9 @@ func lastFactBefore(an *Cluster, m *Member, at record.Time) *fact.Fact {
 	return own[len(own)-1]
 }
 
-// showsReturnWithoutWriter is showsReturn for a line of a mixed stream. Any member may have written the line, so no
-// other member may have just started. A PeerActive line must be nearby, because a log that lacks those lines has been
-// filtered, and would lack the starts too.
+// showsReturnWithoutWriter is showsReturn for a line of a mixed stream. Any member may have written the line, so it
+// returns false if any other member has just started. It also requires a PeerActive line nearby, because a log that
+// lacks those lines has been filtered, and would lack the starts too.
 func showsReturnWithoutWriter(an *Cluster, contact *fact.Fact) bool {
 	near := FactsBetween(an.Facts, contact.At-startupMax, contact.At+record.Second)
 	isActive := func(f *fact.Fact) bool { return f.Kind == fact.PeerActive }

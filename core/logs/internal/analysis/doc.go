@@ -32,7 +32,7 @@
 //
 // A member that cannot start comes first, then members that cannot talk to each other, a lost majority, a lost leader,
 // and a cluster that is slow or has no voter to spare. Problems that have ended come after ongoing ones. A problem that
-// is only a consequence of another is left out of the report's summary.
+// is only a consequence of another is never a main finding (see Finding.Main).
 //
 // A problem counts as ended if the member has since joined its cluster or been removed, the connection has since
 // worked, the alarm was cleared, or the log continues for ten minutes without the problem or any lasting effect. The
@@ -49,13 +49,16 @@
 //
 // # How a process ended
 //
-// The analysis distinguishes these cases:
+// The report uses these phrases (see Absence.Ending):
 //
-//   - It crashed: its log ends without a shutdown message or an error, and connections to it break ("unexpected EOF").
-//   - It shut down: it closed its connections gracefully ("EOF"), but no line shows a signal.
-//   - It stopped in an unknown way: connections to it break, and its own log of that time is missing or filtered.
-//   - It failed: it logged a fatal error, or found at startup that its member had been removed.
-//   - It was told to stop: it logged "received signal".
+//   - "stopped suddenly": its log ends without a shutdown message or an error, and connections to it break
+//     ("unexpected EOF").
+//   - "shut down": it logged that it was closing, or closed its connections gracefully ("EOF"), but no line shows a
+//     signal.
+//   - "shut down after being removed": its member was removed while it was running.
+//   - "stopped": connections to it break, and its own log of that time is missing or filtered.
+//   - "exited with an error": it logged a fatal error, or found at startup that its member had been removed.
+//   - "received a stop signal": it logged "received signal".
 //
 // A leadership transfer is not a problem. It is recognised by "starts to transfer leadership" or, with less certainty,
 // by an election that skips the pre-vote although PreVote is on.

@@ -71,7 +71,7 @@ func gatherExplanations(an *Cluster) explanations {
 	grace := an.GracePeriod()
 	for _, a := range an.Absences {
 		to := a.To + grace
-		// Later connections fail because of its new peer URL, not because of the absence.
+		// If the member's last process has a new peer URL, connections to it fail for that reason, not the absence.
 		if m := a.Member; m.hasMoved {
 			to = min(to, m.Processes[len(m.Processes)-1].From)
 		}

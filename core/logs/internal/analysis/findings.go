@@ -53,8 +53,8 @@ type Finding struct {
 	Details any
 }
 
-// mainFindingsMax limits the findings that the report's summary names and gives advice on. The others appear only in
-// its list of incidents.
+// mainFindingsMax limits the main findings, which the report explains in its summary and gives advice on. Most of the
+// others appear only in its list of incidents.
 const mainFindingsMax = 3
 
 // diagnose finds the problems of a cluster and ranks them. The order of the steps matters: a step checks whether an
@@ -93,7 +93,8 @@ func demoteOneLineFindings(an *Cluster) {
 	}
 	for _, f := range an.Findings {
 		isStray := f.Row != nil && f.Rank == cause.Degraded && len(f.Lines) == 1
-		// A problem that is over, such as a slow write, keeps its rank: it may have caused the more serious one.
+		// A problem that is over, such as a slow write, keeps its rank, because it may have caused the more serious
+		// one. A finding about unreachable peers is demoted in any case.
 		if isStray && (!f.Over || f.Row.Peers == cause.Silent) {
 			f.Rank = cause.Symptom
 		}

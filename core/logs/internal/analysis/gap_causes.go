@@ -27,7 +27,6 @@ func findCause(an *Cluster, g *LeaderGap) {
 			break
 		}
 	}
-	//
 	if g.Cause != CauseUnknown && g.Cause != CauseUnreachable {
 		return
 	}
@@ -92,8 +91,8 @@ func leaderLossTime(an *Cluster, l *LeaderlessPeriod) record.Time {
 	return l.From
 }
 
-// detectTransfer and the other detectors each look for one GapCause. If they find it, they record it in g with its
-// evidence, and return true. Their last argument is when the first member noticed that the leader was gone.
+// detectTransfer and the other detectors look for the cause of a gap, and record it in g with its evidence. They return
+// true if the search is over. Their last argument is when the first member noticed that the leader was gone.
 func detectTransfer(an *Cluster, g *LeaderGap, _ record.Time) bool {
 	if g.After == nil {
 		return false

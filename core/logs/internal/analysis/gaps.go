@@ -16,9 +16,9 @@ type LeaderGap struct {
 	From, To      record.Time
 	Cause         GapCause
 	Disruptor     *Member      // the member whose higher term deposed the leader, or probably did
-	MissedBy      *Member      // a member that missed the election but is its only witness; may be the old leader
+	MissedBy      *Member      // a member that learned of the new leader late, if its log is the only evidence; may be the old leader
 	Absences      []*Absence   // the leader's absence, or the absences that cost it the majority
-	Decisive      []*Absence   // the shortest prefix of Absences that leaves no majority
+	Decisive      []*Absence   // for CauseNoQuorum, the shortest prefix of Absences that leaves no majority
 	Evidence      []*fact.Fact // the lines that show the cause
 	Stall         record.Time  // how long the leader's disk or process froze
 	Failed        []*Candidacy // the candidacies that failed

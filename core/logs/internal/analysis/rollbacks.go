@@ -26,7 +26,7 @@ type Rollback struct {
 type RollbackOutcome uint8
 
 const (
-	WritesKept    RollbackOutcome = iota // a leader was elected without the member, or it caught up or was removed
+	WritesKept    RollbackOutcome = iota // the leader didn't need the member's vote, or the member caught up or was removed
 	WritesUnknown                        // the logs don't show whether the others still have their leader
 	WritesAtRisk                         // only Holders may have the writes, and starting a member can overwrite them
 	WritesGone                           // no remaining member can have the writes
@@ -86,7 +86,6 @@ func addRollback(an *Cluster) {
 		found.Over = true
 	case an.KnowsVoters && len(details.Holders) == 0:
 		found.Over, details.Outcome = true, WritesGone
-	//
 	case elected == nil && hasIndependentLeader(an, found.Members): // The outcome is WritesKept.
 	case elected == nil && mayStillHaveLeader(an, found.Lines):
 		details.Outcome = WritesUnknown
@@ -96,7 +95,7 @@ func addRollback(an *Cluster) {
 	addFinding(an, found)
 }
 
-// hasIndependentLeader reports whether the cluster ends with a working leader that was elected without the given
+// hasIndependentLeader reports whether the cluster ends with a working leader that did not need the votes of the given
 // members. The caller has found no election that needed their votes. This function checks that none of them is the
 // leader, and that no such vote can be missing from the logs: each member's log reaches the election, or the member was
 // absent then.
@@ -125,8 +124,7 @@ func findDataLosses(an *Cluster) (all []*dataLoss) {
 	leaders := map[fact.ID]*fact.Fact{} // the first leader that each member's current process has known
 	active := map[fact.ID]*fact.Fact{}  // the last line in which each member led, followed or voted
 	terms := map[fact.ID][]*fact.Fact{} // the lines that show each member's term since its last start
-	//
-	open := map[fact.ID]*dataLoss{} // the losses from which members have not recovered yet
+	open := map[fact.ID]*dataLoss{}     // the losses from which members have not recovered yet
 	save := func(id fact.ID, term uint64, proof *fact.Fact) {
 		if s := saved[id]; term > s.term || proof.Commit > s.commit {
 			saved[id] = savedState{max(s.term, term), max(s.commit, proof.Commit), proof}
@@ -255,7 +253,7 @@ func voterOf(f *fact.Fact) fact.ID {
 
 // electionWithLostData returns the first leadership that got a vote from a member that had lost data. It skips
 // elections in which the intact voters are known to have been a quorum by themselves. It also returns the members that
-// voted for that leader, or whose Raft logs would have allowed them to.
+// voted for that leader, or that refused although their Raft logs were no newer than the leader's.
 func electionWithLostData(an *Cluster, all []*dataLoss) (*Leadership, []*Member) {
 	for _, l := range an.Leaderships {
 		voters := []*Member{l.Leader}

@@ -18,7 +18,8 @@ type survey struct {
 	possibleClusters func(reading.Origin) []*Cluster // see clustersByOrigin
 }
 
-// Analyse returns the clusters that are worth a report, sorted by time. logs.Finish must have been called.
+// Analyse returns the clusters that are worth a report, sorted by GroupRank and then by time. logs.Finish must have
+// been called.
 func Analyse(logs *reading.Logs) (all []*Cluster) {
 	s := &survey{logs: logs, ofEtcd: logs.FilesFromEtcd()}
 	s.groupByCluster()
