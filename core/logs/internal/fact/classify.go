@@ -45,14 +45,14 @@ func Classify(r *record.Record, f *Fact) Verdict {
 	if r.BelowWarning() && !isTroubleAtInfoLevel(r) || r.Level == 0 && !r.JSON && len(r.Message) == 0 {
 		return Harmless
 	}
-	cause := r.ErrorText()
+	errorText := r.ErrorText()
 	if f.Kind == None {
-		f.matchSecondary(r, cause)
+		f.matchSecondary(r, errorText)
 	}
 	if !r.JSON && (f.Fault != FaultNone || bytes.Contains(r.Message, []byte(`with result "error:`))) {
-		cause = r.Message
+		errorText = r.Message
 	}
-	verdict := f.verdict(r.Level, cause)
+	verdict := f.verdict(r.Level, errorText)
 	if r.Stray && verdict == NeedsExplanation {
 		return Unexplained // Stray lines are not analysed, so nothing can explain them.
 	}
@@ -65,7 +65,7 @@ func isTroubleAtInfoLevel(r *record.Record) bool {
 	return record.ContainsAny(r.Message, "; dropping ") || !r.JSON && record.ContainsAny(r.Message, `(error "`, "x509: ", "tls: ")
 }
 
-func (f *Fact) verdict(level byte, cause []byte) Verdict {
+func (f *Fact) verdict(level byte, errorText []byte) Verdict {
 	onlyIf := func(holds bool, v Verdict) Verdict {
 		if holds {
 			return v
@@ -78,34 +78,34 @@ func (f *Fact) verdict(level byte, cause []byte) Verdict {
 	case Routine:
 		return Harmless
 	case Connected, Launched: // Some releases log these routine messages as warnings.
-		return onlyIf(len(cause) == 0 && (level == 0 || level == 'W'), Harmless)
+		return onlyIf(len(errorText) == 0 && (level == 0 || level == 'W'), Harmless)
 	case Disconnected, PeerInactive, Unreachable, PeerSymptom:
-		return onlyIf(len(cause) == 0 || isDisconnect(cause), NeedsExplanation)
+		return onlyIf(len(errorText) == 0 || isDisconnect(errorText), NeedsExplanation)
 	case StopSymptom:
-		return onlyIf(len(cause) == 0 || isDisconnect(cause) || record.ContainsAny(cause, "leader transfer took too long", "unhealthy cluster", "raft: stopped"), NeedsExplanation)
+		return onlyIf(len(errorText) == 0 || isDisconnect(errorText) || record.ContainsAny(errorText, "leader transfer took too long", "unhealthy cluster", "raft: stopped"), NeedsExplanation)
 	case FailedRequest, FailedRead, FailedWrite, SlowFailedRead:
-		return onlyIf(len(cause) == 0 || record.ContainsAny(cause, "context canceled", "deadline exceeded", "request timed out", "leader changed"), NeedsExplanation)
+		return onlyIf(len(errorText) == 0 || record.ContainsAny(errorText, "context canceled", "deadline exceeded", "request timed out", "leader changed"), NeedsExplanation)
 	case SlowRequest, SlowResponse, SlowDisk, LateHeartbeat, LeaderlessSymptom, LostQuorum, ClockDiffers, Alarm:
-		return onlyIf(len(cause) == 0, NeedsExplanation)
+		return onlyIf(len(errorText) == 0, NeedsExplanation)
 	}
-	return onlyIf(len(cause) == 0 && level == 0, Harmless)
+	return onlyIf(len(errorText) == 0 && level == 0, Harmless)
 }
 
 // isDisconnect reports whether an error only says that one end of a connection has gone away. DNS and TLS
 // errors don't count, because they point to a separate problem.
-func isDisconnect(cause []byte) bool {
-	fault := classifyFault(cause)
+func isDisconnect(errorText []byte) bool {
+	fault := classifyFault(errorText)
 	return fault != FaultSetup && fault != FaultOther
 }
 
 // matchSecondary fills in f if the record is a secondary message.
-func (f *Fact) matchSecondary(r *record.Record, cause []byte) {
+func (f *Fact) matchSecondary(r *record.Record, errorText []byte) {
 	base := *f
-	if r.Level == 0 && len(cause) == 0 {
+	if r.Level == 0 && len(errorText) == 0 {
 		if matchAny(routinePatterns, r.Message, f, base) {
 			return
 		}
-		if isRaft(r.Message) && matchAny(routineRaftPatterns, r.Message, f, base) {
+		if mayBeRaft(r.Message) && matchAny(routineRaftPatterns, r.Message, f, base) {
 			return
 		}
 	}
@@ -114,11 +114,11 @@ func (f *Fact) matchSecondary(r *record.Record, cause []byte) {
 			continue
 		}
 		a := &secondaryMessages[i]
-		fits := a.kind != Routine || (a.cause == "") == (len(cause) == 0) && record.ContainsAny(cause, a.cause)
+		fits := a.kind != Routine || (a.errorText == "") == (len(errorText) == 0) && record.ContainsAny(errorText, a.errorText)
 		if fits && matchAny(secondaryPatterns[i:i+1], r.Message, f, base) {
 			f.readCommonFields(r.Fields)
-			if a.kind == PeerSymptom && len(cause) > 0 {
-				f.Fault = classifyFault(cause)
+			if a.kind == PeerSymptom && len(errorText) > 0 {
+				f.Fault = classifyFault(errorText)
 			}
 			return
 		}

@@ -45,8 +45,8 @@ func endsWithAny(text []byte, ends []string) bool {
 	return slices.ContainsFunc(ends, func(end string) bool { return bytes.HasSuffix(text, []byte(end)) })
 }
 
-// saysAny reports whether a text has one of some phrases outside its echoes.
-func saysAny(text []byte, phrases []string) bool {
+// containsOutsideEchoes reports whether a text has one of some phrases outside its echoes.
+func containsOutsideEchoes(text []byte, phrases []string) bool {
 	if !record.ContainsAny(text, phrases...) {
 		return false
 	}

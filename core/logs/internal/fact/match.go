@@ -34,7 +34,7 @@ func Match(r *record.Record, f *Fact) bool {
 		return matchOtherProgram(r, f)
 	}
 	base := *f
-	if isRaft(r.Message) {
+	if mayBeRaft(r.Message) {
 		if matchAny(raftPatterns, r.Message, f, base) {
 			return true
 		}
@@ -90,7 +90,7 @@ func (f *Fact) readFields(details record.Fields) bool {
 		reads = reads || string(name) == "prefix" && bytes.HasPrefix(value, []byte("read-only"))
 		switch s, known := fieldSlots[string(name)]; {
 		case !known:
-		case s == slotCluster: // the record also has the member's name, so append to Text
+		case s == slotInitialCluster: // the record also has the member's name, so append to Text
 			cluster = "\n" + string(value)
 		default:
 			if !f.setSlot(s, value) && s == slotResponse {
@@ -105,9 +105,9 @@ func (f *Fact) readFields(details record.Fields) bool {
 	return true
 }
 
-// isRaft reports whether a message can be one of raft's. It also accepts ordinary words that look like
+// mayBeRaft reports whether a message can be one of raft's. It also accepts ordinary words that look like
 // hexadecimal ids.
-func isRaft(message []byte) bool {
+func mayBeRaft(message []byte) bool {
 	if len(message) < 8 {
 		return false
 	}

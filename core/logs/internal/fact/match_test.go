@@ -24,7 +24,7 @@ func TestEveryRowFindsItsOwnMessage(t *testing.T) {
 		for _, r := range rows {
 			t.Run(r.text+r.json, func(t *testing.T) {
 				t.Parallel()
-				require.NotEmpty(t, r.since)
+				require.NotEmpty(t, r.releases)
 				var f Fact
 				if r.text != "" {
 					message := examples.Replace(r.text)

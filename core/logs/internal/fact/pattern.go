@@ -32,11 +32,11 @@ const (
 	slotAppliedIndex
 	slotCommitIndex
 
-	slotPeerClusterID // the JSON field "remote-peer-cluster-id"
-	slotAttributes    // a JSON field with a member's attributes: {Name:etcd-1 ClientURLs:[...]}
-	slotCluster       // the JSON field "initial-cluster"
-	slotBytes         // a JSON field with the size of the database or of its quota
-	slotLearner       // the JSON field "added-peer-is-learner"
+	slotPeerClusterID  // the JSON field "remote-peer-cluster-id"
+	slotAttributes     // a JSON field with a member's attributes: {Name:etcd-1 ClientURLs:[...]}
+	slotInitialCluster // the JSON field "initial-cluster"
+	slotBytes          // a JSON field with the size of the database or of its quota
+	slotLearner        // the JSON field "added-peer-is-learner"
 
 	slotMethod   // a request's gRPC method: /etcdserverpb.KV/Put
 	slotResponse // the size of the response; 0 means that the request failed
@@ -160,7 +160,7 @@ func (f *Fact) setSlot(s slot, text []byte) (ok bool) {
 		ok = f.parseVoters(text)
 	case slotFault:
 		f.Fault, ok = classifyFault(text), true
-	case slotText, slotCluster:
+	case slotText, slotInitialCluster:
 		f.Text, ok = string(text), true
 	case slotAttributes:
 		if rest, is := bytes.CutPrefix(text, []byte("{Name:")); is {

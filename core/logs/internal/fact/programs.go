@@ -18,8 +18,8 @@ func matchOtherProgram(r *record.Record, f *Fact) bool {
 		}
 		return true
 	}
-	if peer, cause := unreachablePeer(r); peer != 0 {
-		f.Kind, f.Peer, f.Fault = Unreachable, peer, classifyFault(cause)
+	if peer, errorText := unreachablePeer(r); peer != 0 {
+		f.Kind, f.Peer, f.Fault = Unreachable, peer, classifyFault(errorText)
 		return true
 	}
 	if r.Fatal() {

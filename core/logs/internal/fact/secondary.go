@@ -3,9 +3,9 @@ package fact
 // secondaryMessage describes a warning that adds nothing to a report, because it is harmless or only a
 // symptom of a problem that other lines show.
 type secondaryMessage struct {
-	kind    Kind
-	message string // a pattern as in table.go, for every log format
-	cause   string // a substring of the field "error" of a Routine message; empty if it has no such field
+	kind      Kind
+	message   string // a pattern as in table.go, for every log format
+	errorText string // a substring of the field "error" of a Routine message; empty if it has no such field
 }
 
 // secondaryMessages are the warnings and errors that a report does not describe individually.

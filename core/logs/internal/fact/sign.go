@@ -14,21 +14,21 @@ import (
 type sign struct {
 	pattern
 
-	row    int
-	ofEtcd bool // etcd writes the phrase, or the phrase names etcd
-	common bool // other programs write it too
+	row       int
+	ofEtcd    bool // etcd writes the phrase, or the phrase names etcd
+	ambiguous bool // other programs write it too
 }
 
-// signs has the messages of all rows, by a hash of their first bytes. Every word of every line is looked up here.
-var signs = func() (index [1 << 10][]sign) {
+// signsByHash has the messages of all rows, by a hash of their first bytes. Every word of every line is looked up here.
+var signsByHash = func() (index [1 << 10][]sign) {
 	for i := range cause.Rows {
 		for _, m := range cause.Rows[i].Messages {
 			at := hashStart([]byte(m.Phrase))
 			index[at] = append(index[at], sign{
-				pattern: compile(row{text: m.Phrase + "<*>"}),
-				row:     i,
-				ofEtcd:  m.Releases != "" || strings.Contains(m.Phrase, "etcd") || strings.Contains(m.Phrase, "data store"),
-				common:  slices.Contains(cause.Ambiguous, m.Phrase),
+				pattern:   compile(row{text: m.Phrase + "<*>"}),
+				row:       i,
+				ofEtcd:    m.Releases != "" || strings.Contains(m.Phrase, "etcd") || strings.Contains(m.Phrase, "data store"),
+				ambiguous: slices.Contains(cause.Ambiguous, m.Phrase),
 			})
 		}
 	}
@@ -63,17 +63,17 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 		texts[1], texts[2] = r.ErrorText(), alarmOf(r)
 	}
 	has := func(phrases []string) bool {
-		return saysAny(texts[0], phrases) || saysAny(texts[1], phrases) || saysAny(texts[2], phrases)
+		return containsOutsideEchoes(texts[0], phrases) || containsOutsideEchoes(texts[1], phrases) || containsOutsideEchoes(texts[2], phrases)
 	}
 	var best *sign
-	var slots Fact
+	var captured Fact
 	for _, text := range texts {
 		echoFrom, echoTo := 0, 0 // Few lines have a phrase, so their echoes are only looked for then.
 		for at := 0; at+hashedBytes <= len(text); at++ {
 			if at > 0 && isLetter(text[at-1]) {
 				continue
 			}
-			candidates := signs[hashStart(text[at:])]
+			candidates := signsByHash[hashStart(text[at:])]
 			for i := range candidates {
 				s := &candidates[i]
 				if !s.matchesPrefix(text[at:]) || best != nil && best.row <= s.row {
@@ -95,7 +95,7 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 					continue
 				}
 				if s.ofEtcd || at == 0 && r.Level == 0 || r.FromEtcd() {
-					best, slots = s, found
+					best, captured = s, found
 					isUnknownLine := r.Stray && r.Level == 0 && f.Kind == None && !r.FromEtcd()
 					f.Mention = isUnknownLine && isProse(text, at)
 				}
@@ -113,9 +113,9 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 		f.readCommonFields(r.Fields)
 	}
 	f.Sign = uint16(best.row + 1)
-	f.Member, f.Peer, f.Took = cmp.Or(f.Member, slots.Member), cmp.Or(f.Peer, slots.Peer), cmp.Or(f.Took, slots.Took)
-	f.PeerCluster, f.Quote = cmp.Or(f.PeerCluster, slots.PeerCluster), quoteOf(r)
-	return max(verdict, NeedsExplanation), best.ofEtcd && !best.common
+	f.Member, f.Peer, f.Took = cmp.Or(f.Member, captured.Member), cmp.Or(f.Peer, captured.Peer), cmp.Or(f.Took, captured.Took)
+	f.PeerCluster, f.Quote = cmp.Or(f.PeerCluster, captured.PeerCluster), quoteOf(r)
+	return max(verdict, NeedsExplanation), best.ofEtcd && !best.ambiguous
 }
 
 // isProse reports whether a phrase at an offset is in the middle of a sentence. In an error, it begins the line, a field, or a link

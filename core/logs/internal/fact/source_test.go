@@ -48,13 +48,13 @@ func listings() (all []listing) {
 		}
 	}
 	for _, r := range raftRows {
-		first, gone, _ := strings.Cut(r.since, " until ")
+		first, gone, _ := strings.Cut(r.releases, " until ")
 		all = append(all, listing{first: first, gone: gone, phrase: r.text})
 	}
 	// 3.4 is the only release whose server can write both text and JSON.
 	for _, r := range serverRows {
-		first, gone, _ := strings.Cut(r.since, " until ")
-		if r.text != "" && r.since != bySystemd {
+		first, gone, _ := strings.Cut(r.releases, " until ")
+		if r.text != "" && r.releases != bySystemd {
 			all = append(all, listing{first: first, last: "3.4", gone: gone, phrase: r.text})
 		}
 		if r.json != "" {

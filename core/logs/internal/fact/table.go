@@ -3,12 +3,12 @@ package fact
 // row describes a message of etcd. Its pattern has placeholders in <> for the variable parts; see slots
 // in pattern.go. <*> matches any text.
 type row struct {
-	// since is the first release of etcd with this message. "3.3 until 3.6" means that the last patch release of 3.6 and all later
+	// releases is the first release of etcd with this message. "3.3 until 3.6" means that the last patch release of 3.6 and all later
 	// releases lack it. source_test.go checks that.
-	since string
-	kind  Kind
-	text  string // the pattern for text logs (etcd 3.4 and older); raft's own messages also use it in JSON logs
-	json  string // the exact "msg" field in JSON logs, where the variable parts are separate fields
+	releases string
+	kind     Kind
+	text     string // the pattern for text logs (etcd 3.4 and older); raft's own messages also use it in JSON logs
+	json     string // the exact "msg" field in JSON logs, where the variable parts are separate fields
 }
 
 // bySystemd stands in place of a release for a message that etcd does not write itself.
@@ -154,6 +154,6 @@ var fieldSlots = map[string]slot{
 	"added-peer-peer-urls":     slotText,
 	"remote-peer-urls":         slotText,
 	"updated-remote-peer-urls": slotText,
-	"initial-cluster":          slotCluster,
+	"initial-cluster":          slotInitialCluster,
 	"added-peer-is-learner":    slotLearner,
 }

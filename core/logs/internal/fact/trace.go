@@ -13,7 +13,7 @@ import (
 func (f *Fact) MatchTrace(calls []string) {
 	row := slices.IndexFunc(cause.Rows, func(r cause.Row) bool { return r.ID == cause.DatabasePanic })
 	f.Sign, f.Quote = 0, ""
-	if beginsInDatabase(calls) && !saysAny([]byte(f.Text), cause.Rows[row].Unless) {
+	if beginsInDatabase(calls) && !containsOutsideEchoes([]byte(f.Text), cause.Rows[row].Unless) {
 		f.Sign, f.Quote = uint16(row+1), f.Text
 	}
 }

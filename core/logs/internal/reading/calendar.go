@@ -21,9 +21,9 @@ type clockChange struct {
 	Assumed bool // the lines on both sides are so close to the change that the report corrects the times
 }
 
-// changeDays are the weeks in whose Sunday clocks change, with the local hours that are skipped or repeated: in North America,
+// changeWeeks are the weeks in whose Sunday clocks change, with the local hours that are skipped or repeated: in North America,
 // Europe, Australia and New Zealand.
-var changeDays = []struct {
+var changeWeeks = []struct {
 	month, firstDay     int
 	back                bool
 	firstHour, lastHour record.Time
@@ -43,7 +43,7 @@ const (
 func mayChange(hour record.Time, back, noYear bool) bool {
 	_, month, day, clock := hour.Civil()
 	const firstSunday = 3 // of 1970, in days
-	for _, d := range changeDays {
+	for _, d := range changeWeeks {
 		inWeek := d.month == int(month) && day >= d.firstDay && day < d.firstDay+7
 		inHours := clock >= d.firstHour*record.Hour && clock <= d.lastHour*record.Hour
 		if d.back == back && inWeek && inHours {

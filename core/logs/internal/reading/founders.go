@@ -7,31 +7,31 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// clusterTraces is what the processes with one cluster id show.
-type clusterTraces struct {
-	from, to  record.Time
-	writers   map[fact.ID]bool
-	mentioned map[fact.ID]bool   // the members that its lines name
-	byName    map[string]fact.ID // the writers with known names
-	byFile    map[int]fact.ID
-	rejected  map[fact.ID]bool    // the other clusters with which its members have exchanged requests
-	calledAs  map[fact.ID]fact.ID // for such a cluster, the member at whose address it has answered
-	restored  bool                // one of its members has started from a restored snapshot, and so has not lost its data
-	agreed    bool                // one of its members has had a vote or a leader from another
+// clusterEvidence is what the processes with one cluster id show.
+type clusterEvidence struct {
+	from, to      record.Time
+	writers       map[fact.ID]bool
+	mentioned     map[fact.ID]bool   // the members that its lines name
+	byName        map[string]fact.ID // the writers with known names
+	byFile        map[int]fact.ID
+	rejected      map[fact.ID]bool    // the other clusters with which its members have exchanged requests
+	answeredAs    map[fact.ID]fact.ID // for such a cluster, the member at whose address it has answered
+	restored      bool                // one of its members has started from a restored snapshot, and so has not lost its data
+	hasCooperated bool                // one of its members has had a vote or a leader from another
 }
 
-// setAsideFounders finds the members that lost their data and founded a cluster of their own next to their old one. Such a member
+// setAsideSplitOffs finds the members that lost their data and founded a cluster of their own next to their old one. Such a member
 // may keep its id and may elect itself, but for the old cluster it is away. So only its warnings count, as those of the old member.
-func (r *Logs) setAsideFounders() {
-	clusters, order := r.traceClusters()
+func (r *Logs) setAsideSplitOffs() {
+	clusters, order := r.collectClusterEvidence()
 	if len(order) == 0 {
 		return
 	}
-	type founder struct {
+	type splitOff struct {
 		member fact.ID // its id in the old cluster; 0 if unknown
-		old    *clusterTraces
+		old    *clusterEvidence
 	}
-	founders := map[*Process]founder{}
+	splitOffs := map[*Process]splitOff{}
 	for _, s := range r.Streams {
 		for i := range s.Processes {
 			p := &s.Processes[i]
@@ -40,15 +40,15 @@ func (r *Logs) setAsideFounders() {
 				if own == nil || own == old || s.Mixed {
 					continue
 				}
-				if member, is := old.lost(p, s.File, own, own.rejected[id] || old.rejected[p.Cluster]); is {
-					founders[p] = founder{member, old}
+				if member, is := old.hasLost(p, s.File, own, own.rejected[id] || old.rejected[p.Cluster]); is {
+					splitOffs[p] = splitOff{member, old}
 				}
 			}
 		}
 	}
 	r.OwnClusterStarts = map[fact.ID][]*fact.Fact{}
 	for f := range r.Facts {
-		by, is := founders[r.ProcessOf(f)]
+		by, is := splitOffs[r.ProcessOf(f)]
 		if !is {
 			continue
 		}
@@ -59,20 +59,20 @@ func (r *Logs) setAsideFounders() {
 			f.Peer = 0
 		}
 	}
-	for p := range founders {
+	for p := range splitOffs {
 		p.Member = 0
 	}
 }
 
-// tracedClustersMax bounds the work of setAsideFounders, which compares each process with each cluster.
-const tracedClustersMax = 20
+// comparedClustersMax bounds the work of setAsideFounders, which compares each process with each cluster.
+const comparedClustersMax = 20
 
-// lost reports whether a process in the cluster own belongs to a member that this cluster has lost, and returns the id that it had
+// hasLost reports whether a process in the cluster own belongs to a member that this cluster has lost, and returns the id that it had
 // here, if that is known. rejects says that the two clusters have turned down each other's requests.
-func (c *clusterTraces) lost(p *Process, file int, own *clusterTraces, rejects bool) (member fact.ID, is bool) {
-	goesOn := rejects || c.to > own.from // Otherwise the new cluster has taken the place of this one.
-	isAlone := !own.agreed && len(own.writers) == 1
-	if !goesOn || !isAlone || own.restored || len(c.mentioned) < 2 {
+func (c *clusterEvidence) hasLost(p *Process, file int, own *clusterEvidence, rejects bool) (member fact.ID, is bool) {
+	stillRuns := rejects || c.to > own.from // Otherwise the new cluster has taken the place of this one.
+	isAlone := !own.hasCooperated && len(own.writers) == 1
+	if !stillRuns || !isAlone || own.restored || len(c.mentioned) < 2 {
 		return 0, false
 	}
 	older := c.from < own.from
@@ -80,17 +80,17 @@ func (c *clusterTraces) lost(p *Process, file int, own *clusterTraces, rejects b
 	case c.mentioned[p.Member]:
 		member, is = p.Member, true
 	case rejects:
-		member, is = cmp.Or(member, c.calledAs[p.Cluster]), true
+		member, is = cmp.Or(member, c.answeredAs[p.Cluster]), true
 	default:
 		is = member != 0 && member == c.byFile[file] && older
 	}
-	return member, is && c.agreed
+	return member, is && c.hasCooperated
 }
 
-// traceClusters returns what the logs show about each cluster id, and the ids in the order of reading. It returns none
+// collectClusterEvidence returns what the logs show about each cluster id, and the ids in the order of reading. It returns none
 // if there is nothing to compare, or too much.
-func (r *Logs) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fact.ID) {
-	clusters = map[fact.ID]*clusterTraces{}
+func (r *Logs) collectClusterEvidence() (clusters map[fact.ID]*clusterEvidence, order []fact.ID) {
+	clusters = map[fact.ID]*clusterEvidence{}
 	for _, s := range r.Streams {
 		for _, p := range s.Processes {
 			if p.Cluster == 0 || p.Member == 0 || s.Mixed {
@@ -98,7 +98,7 @@ func (r *Logs) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fac
 			}
 			c := clusters[p.Cluster]
 			if c == nil {
-				c = &clusterTraces{from: p.From, writers: map[fact.ID]bool{}, mentioned: map[fact.ID]bool{}, byName: map[string]fact.ID{}, byFile: map[int]fact.ID{}, rejected: map[fact.ID]bool{}, calledAs: map[fact.ID]fact.ID{}}
+				c = &clusterEvidence{from: p.From, writers: map[fact.ID]bool{}, mentioned: map[fact.ID]bool{}, byName: map[string]fact.ID{}, byFile: map[int]fact.ID{}, rejected: map[fact.ID]bool{}, answeredAs: map[fact.ID]fact.ID{}}
 				clusters[p.Cluster], order = c, append(order, p.Cluster)
 			}
 			c.to, c.restored = max(c.to, p.To), c.restored || p.restored
@@ -108,7 +108,7 @@ func (r *Logs) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fac
 			}
 		}
 	}
-	if len(order) < 2 || len(order) > tracedClustersMax {
+	if len(order) < 2 || len(order) > comparedClustersMax {
 		return nil, nil
 	}
 	for f := range r.Facts {
@@ -117,12 +117,12 @@ func (r *Logs) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fac
 			continue
 		}
 		c.mentioned[f.Member], c.mentioned[f.Peer], c.rejected[f.PeerCluster] = true, true, true
-		c.calledAs[f.PeerCluster] = cmp.Or(f.Peer, c.calledAs[f.PeerCluster])
+		c.answeredAs[f.PeerCluster] = cmp.Or(f.Peer, c.answeredAs[f.PeerCluster])
 		for _, id := range f.Voters {
 			c.mentioned[id] = true
 		}
 		delete(c.mentioned, 0)
-		c.agreed = c.agreed || f.Peer != f.Member && f.IsAny(fact.GotVote, fact.Voted, fact.LearnedLeader)
+		c.hasCooperated = c.hasCooperated || f.Peer != f.Member && f.IsAny(fact.GotVote, fact.Voted, fact.LearnedLeader)
 	}
 	for _, s := range r.Streams {
 		for _, p := range s.Processes {

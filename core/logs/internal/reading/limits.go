@@ -25,7 +25,7 @@ func limitError(limit int, noun string) error {
 type budget struct {
 	facts, bytes, processes int
 	ids                     map[fact.ID]bool
-	elected                 map[uint64]bool // the set of terms that had a leader
+	termsWithLeader         map[uint64]bool // the set of terms that had a leader
 }
 
 // spend counts a fact, and returns an error if that exceeds a limit.
@@ -34,13 +34,13 @@ func (b *budget) spend(f *fact.Fact) error {
 	b.facts++
 	b.bytes += len(f.Text) + len(f.Quote) + idBytes*(len(f.Voters)+len(f.Learners))
 	if b.ids == nil {
-		b.ids, b.elected = map[fact.ID]bool{}, map[uint64]bool{}
+		b.ids, b.termsWithLeader = map[fact.ID]bool{}, map[uint64]bool{}
 	}
-	if f.ShowsLeader() && len(b.elected) <= termsWithLeaderMax {
-		b.elected[f.Term] = true
+	if f.ShowsLeader() && len(b.termsWithLeader) <= termsWithLeaderMax {
+		b.termsWithLeader[f.Term] = true
 	}
 	switch {
-	case len(b.elected) > termsWithLeaderMax:
+	case len(b.termsWithLeader) > termsWithLeaderMax:
 		return limitError(termsWithLeaderMax, "terms with a leader")
 	case b.facts > factsMax:
 		return limitError(factsMax, "lines about Raft, disks and members")

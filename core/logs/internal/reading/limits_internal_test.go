@@ -57,8 +57,8 @@ func TestReadingStopsWhenTheBudgetIsSpent(t *testing.T) {
 		log, says string
 	}{
 		"facts":      {budget{facts: factsMax - 2}, elections.String(), "2000000 lines"},
-		"members":    {budget{ids: ids, elected: map[uint64]bool{}}, elections.String(), "500 members"},
-		"terms":      {budget{ids: map[fact.ID]bool{}, elected: terms}, elections.String(), "100000 terms"},
+		"members":    {budget{ids: ids, termsWithLeader: map[uint64]bool{}}, elections.String(), "500 members"},
+		"terms":      {budget{ids: map[fact.ID]bool{}, termsWithLeader: terms}, elections.String(), "100000 terms"},
 		"names":      {budget{bytes: factBytesMax - 2*len("abc")}, names.String(), "128 MiB"},
 		"jumps back": {budget{processes: processesMax - 2}, jumps.String(), "100000 etcd restarts and backward jumps"},
 	} {

@@ -99,7 +99,7 @@ func (r *Logs) Finish() {
 	r.alignRotatedFiles()
 	r.qualifyIDs()
 	r.assignWriters()
-	r.setAsideFounders()
+	r.setAsideSplitOffs()
 	r.findExits()
 	r.IsFinished = true
 }
@@ -116,7 +116,7 @@ func (r *Logs) readLog(name string, from io.Reader) error {
 	file := &r.Files[index]
 	records := record.NewReader(from)
 	writers := map[string]*Stream{}
-	strays := strayFacts{reader: r, writers: writers}
+	strays := strayFacts{logs: r, writers: writers}
 	records.Stray = strays.note
 	defer func() {
 		file.Numbering, file.ForeignLines, file.Endings = records.Numbering(), records.Foreign, records.Endings
@@ -129,7 +129,7 @@ func (r *Logs) readLog(name string, from io.Reader) error {
 		if err != nil {
 			return fmt.Errorf("line %d: %w", records.Numbering().InFile(records.Record.Line), err)
 		}
-		strays.follow(&records.Record)
+		strays.noteRecord(&records.Record)
 	}
 	if err := cmp.Or(strays.storeBefore(records.Lines+1), records.Err()); err != nil {
 		return fmt.Errorf("line %d: %w", records.Numbering().Lines+1, quote.Error(err))
@@ -158,7 +158,7 @@ func (r *Logs) addRecord(rec *record.Record, writers map[string]*Stream) error {
 	if !is && f.Template == 0 && f.Sign == 0 {
 		return nil
 	}
-	return r.keep(s, f)
+	return r.storeOrMerge(s, f)
 }
 
 // advanceStream adds a record to the latest stream of its writer, or to a new one, and returns that stream.
@@ -183,8 +183,8 @@ func (r *Logs) advanceStream(rec *record.Record, f *fact.Fact, writers map[strin
 	return s
 }
 
-// keep stores a fact, or counts it as a repeat. It returns an error if the fact exceeds a limit.
-func (r *Logs) keep(s *Stream, f *fact.Fact) error {
+// storeOrMerge stores a fact, or counts it as a repeat. It returns an error if the fact exceeds a limit.
+func (r *Logs) storeOrMerge(s *Stream, f *fact.Fact) error {
 	s.describeProcess(f)
 	if r.merge(s, f) {
 		return nil

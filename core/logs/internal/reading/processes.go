@@ -93,46 +93,46 @@ type startLine struct {
 }
 
 // trackProcess adds a line to the current process, or to a new one if a process starts.
-func (s *Stream) trackProcess(o startLine) {
+func (s *Stream) trackProcess(l startLine) {
 	if len(s.Processes) == 0 {
-		s.Processes = append(s.Processes, Process{Stream: s.Index, From: o.at, FirstLine: o.line})
+		s.Processes = append(s.Processes, Process{Stream: s.Index, From: l.at, FirstLine: l.line})
 	}
 	last := &s.Processes[len(s.Processes)-1]
-	o.afterFact = last.hasFact
-	if o.kind == fact.None && o.at > o.before+preambleMax {
-		s.preamble = o
+	l.afterFact = last.hasFact
+	if l.kind == fact.None && l.at > l.before+preambleMax {
+		s.preamble = l
 	}
 	switch {
-	case isLaunchLine(o.kind) && (!last.Starting || last.ended):
-		if s.preamble.line > last.FirstLine && o.at <= s.preamble.at+preambleMax {
+	case isLaunchLine(l.kind) && (!last.Starting || last.ended):
+		if s.preamble.line > last.FirstLine && l.at <= s.preamble.at+preambleMax {
 			last = s.beginProcess(s.preamble)
 		} else {
-			last = s.beginProcess(o)
+			last = s.beginProcess(l)
 		}
-	case o.kind == fact.Started && !last.Starting:
+	case l.kind == fact.Started && !last.Starting:
 		if s.pendingStart.kind == fact.None {
-			s.pendingStart = o
+			s.pendingStart = l
 		}
 		last = s.beginProcess(s.pendingStart)
-	case last.failedAt > 0 && o.at > last.failedAt+exitDelayMax: // The log lacks the start, but only a new process can have written this line.
-		last = s.beginProcess(o)
-		last.HasStart, last.Starting = false, o.kind == fact.SwitchedConfig
-	case o.kind == fact.Signal && last.signalledAt > 0 && o.at > last.signalledAt+exitDelayMax: // A process logs only its first signal.
-		o.before = last.signalledAt
-		last = s.beginProcess(o)
+	case last.failedAt > 0 && l.at > last.failedAt+exitDelayMax: // The log lacks the start, but only a new process can have written this line.
+		last = s.beginProcess(l)
+		last.HasStart, last.Starting = false, l.kind == fact.SwitchedConfig
+	case l.kind == fact.Signal && last.signalledAt > 0 && l.at > last.signalledAt+exitDelayMax: // A process logs only its first signal.
+		l.before = last.signalledAt
+		last = s.beginProcess(l)
 		last.HasStart = false
-	case o.kind == fact.SwitchedConfig, o.kind == fact.BecameFollower && s.pendingStart.kind != fact.SwitchedConfig:
-		s.pendingStart = o // a new process logs these lines just before newRaft, so they may mark a start
-	case o.kind != fact.None && o.kind != fact.BecameFollower:
+	case l.kind == fact.SwitchedConfig, l.kind == fact.BecameFollower && s.pendingStart.kind != fact.SwitchedConfig:
+		s.pendingStart = l // a new process logs these lines just before newRaft, so they may mark a start
+	case l.kind != fact.None && l.kind != fact.BecameFollower:
 		s.pendingStart = startLine{}
 	}
-	last.FailsAfterSilence = last.FailsAfterSilence || o.kind == fact.FatalError && last.From < o.at && o.at > o.before+SilenceMax
-	last.hasFact = last.hasFact || o.kind != fact.None
-	isRunning := o.kind == fact.Started || o.kind == fact.Published || o.kind == fact.PeerActive
-	last.Starting = isLaunchLine(o.kind) || last.Starting && !isRunning
-	last.ended = last.ended || o.kind == fact.Signal || o.kind == fact.Closing
-	last.To = o.at
-	if o.kind != fact.None {
+	last.FailsAfterSilence = last.FailsAfterSilence || l.kind == fact.FatalError && last.From < l.at && l.at > l.before+SilenceMax
+	last.hasFact = last.hasFact || l.kind != fact.None
+	isRunning := l.kind == fact.Started || l.kind == fact.Published || l.kind == fact.PeerActive
+	last.Starting = isLaunchLine(l.kind) || last.Starting && !isRunning
+	last.ended = last.ended || l.kind == fact.Signal || l.kind == fact.Closing
+	last.To = l.at
+	if l.kind != fact.None {
 		s.preamble = startLine{}
 	}
 }
@@ -174,11 +174,11 @@ func isLaunchLine(kind fact.Kind) bool {
 
 // beginProcess records that a process starts at the line o. If the current process has no facts and its
 // last line was just before, those lines are taken as part of the same start.
-func (s *Stream) beginProcess(o startLine) *Process {
+func (s *Stream) beginProcess(l startLine) *Process {
 	last := &s.Processes[len(s.Processes)-1]
-	if o.afterFact || o.before >= last.From && o.at > o.before+record.Second {
-		last.To = o.before
-		s.Processes = append(s.Processes, Process{Stream: s.Index, From: o.at, FirstLine: o.line})
+	if l.afterFact || l.before >= last.From && l.at > l.before+record.Second {
+		last.To = l.before
+		s.Processes = append(s.Processes, Process{Stream: s.Index, From: l.at, FirstLine: l.line})
 		last = &s.Processes[len(s.Processes)-1]
 	}
 	last.HasStart, s.pendingStart = true, startLine{}

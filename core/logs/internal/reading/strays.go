@@ -12,7 +12,7 @@ import (
 // strayFacts puts the facts of lines without a record, such as a Go panic, into their streams. Such a line is seen before the
 // record above it, so its fact has to wait.
 type strayFacts struct {
-	reader  *Logs
+	logs    *Logs
 	writers map[string]*Stream
 	last    record.Record // the writer, program and group of the last record; a line that names no writer continues its log
 	waiting []strayFact
@@ -33,7 +33,7 @@ const waitingStraysMax = 1000
 
 // note keeps a line's fact if it is a fatal error or shows a known cause.
 func (s *strayFacts) note(rec *record.Record) {
-	r := s.reader
+	r := s.logs
 	file := &r.Files[len(r.Files)-1]
 	if s.showsForeignPanic(rec) {
 		s.waiting = slices.DeleteFunc(s.waiting, func(f strayFact) bool { return f.Kind == fact.FatalError })
@@ -48,7 +48,7 @@ func (s *strayFacts) note(rec *record.Record) {
 		s.waiting = append(s.waiting, strayFact{r.fact, record.Record{Line: rec.Line, Writer: rec.Writer, At: rec.At, Zone: rec.Zone, Zoned: rec.Zoned, Coarse: rec.Coarse, NoYear: rec.NoYear}})
 	}
 	if last := len(s.waiting) - 1; last >= 0 && s.waiting[last].from.Writer == rec.Writer {
-		s.trace.follow(rec, &s.waiting[last].Fact)
+		s.trace.addLine(rec, &s.waiting[last].Fact)
 	}
 	if len(s.waiting) == waitingStraysMax {
 		s.err = s.storeBefore(rec.Line + 1)
@@ -64,8 +64,8 @@ type stackTrace struct {
 	calls []string
 }
 
-// follow reads a line of the writer whose latest error is crash, which may be nil, and updates that error's cause.
-func (t *stackTrace) follow(rec *record.Record, crash *fact.Fact) {
+// addLine reads a line of the writer whose latest error is crash, which may be nil, and updates that error's cause.
+func (t *stackTrace) addLine(rec *record.Record, crash *fact.Fact) {
 	switch {
 	case crash == nil || crash.Kind != fact.FatalError:
 	case crash.Line == rec.Line && crash.Sign == 0:
@@ -93,10 +93,10 @@ func (s *strayFacts) showsForeignPanic(rec *record.Record) bool {
 	return calledBolt && !s.inBolt && !bytes.Contains(call, []byte("etcd"))
 }
 
-// follow notes the record that has just been stored.
-func (s *strayFacts) follow(rec *record.Record) {
+// noteRecord notes the record that has just been stored.
+func (s *strayFacts) noteRecord(rec *record.Record) {
 	if rec.Level == 0 && s.writers[rec.Writer] != nil { // In the journal, the lines of a panic are records.
-		s.trace.follow(rec, s.writers[rec.Writer].Latest[fact.FatalError])
+		s.trace.addLine(rec, s.writers[rec.Writer].Latest[fact.FatalError])
 	}
 	s.last.Writer, s.last.Program, s.last.Group = rec.Writer, rec.Program, append(s.last.Group[:0], rec.Group...)
 }
@@ -108,7 +108,7 @@ func (s *strayFacts) storeBefore(line int) error {
 			if f.from.Writer = cmp.Or(f.from.Writer, s.last.Writer); f.from.Writer == s.last.Writer {
 				f.from.Program, f.from.Group = s.last.Program, s.last.Group
 			}
-			s.err = s.reader.keep(s.reader.advanceStream(&f.from, &f.Fact, s.writers), &f.Fact)
+			s.err = s.logs.storeOrMerge(s.logs.advanceStream(&f.from, &f.Fact, s.writers), &f.Fact)
 		}
 	}
 	return s.err

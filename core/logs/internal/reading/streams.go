@@ -120,14 +120,14 @@ func (r *Logs) assignWriters() {
 			prefixes[s.File]++
 		}
 	}
-	bearers := r.membersByName(ofProcess)
+	byName := r.membersByName(ofProcess)
 	for _, s := range r.Streams {
 		for i := range s.Processes {
 			p := &s.Processes[i]
 			p.HasOwnID = len(ofProcess[p]) == 1
-			p.Member = soleMember(ofProcess[p], bearers[p.Name], ofStream[s.Index], ofFile[s.File], ofRotation[r.Files[s.File].Rotation])
+			p.Member = soleMember(ofProcess[p], byName[p.Name], ofStream[s.Index], ofFile[s.File], ofRotation[r.Files[s.File].Rotation])
 			if len(ofStream[s.Index]) == 0 && prefixes[s.File] > 1 && s.Writer != "" { // The ids in its file are those of other pods or hosts.
-				p.Member = soleMember(bearers[p.Name])
+				p.Member = soleMember(byName[p.Name])
 			}
 		}
 	}

@@ -78,8 +78,8 @@ type warningStore struct {
 	Counts    map[countKey]*TemplateCount // the counts of lines that no known cause can explain
 	Dropped   map[Origin]int              // the number of lines whose entries were evicted from counts
 
-	key            []byte // the template key of the current line; see setCurrent
-	message, cause [][]byte
+	key                 []byte // the template key of the current line; see setCurrent
+	message, errorWords [][]byte
 }
 
 // Limits for templates. Real logs have a few dozen kinds of warnings.
@@ -134,12 +134,12 @@ func isEtcdMessage(rec *record.Record, f *fact.Fact) bool {
 // setCurrent splits a record into words, makes it the current line, and returns its severity.
 func (ws *warningStore) setCurrent(rec *record.Record) severity {
 	w := recordSeverity(rec)
-	ws.message, ws.cause = ws.message[:0], ws.cause[:0]
+	ws.message, ws.errorWords = ws.message[:0], ws.errorWords[:0]
 	if w != SeverityTrace {
-		ws.message, ws.cause = splitWords(ws.message, rec.Message), splitWords(ws.cause, rec.ErrorText())
+		ws.message, ws.errorWords = splitWords(ws.message, rec.Message), splitWords(ws.errorWords, rec.ErrorText())
 	}
 	ws.key = append(ws.key[:0], byte(w))
-	for _, words := range [][][]byte{ws.message, ws.cause} {
+	for _, words := range [][][]byte{ws.message, ws.errorWords} {
 		for _, word := range words {
 			if len(word) <= wordBytesMax && !bytes.ContainsAny(word, `0123456789/"`) {
 				ws.key = append(ws.key, word...)
@@ -194,7 +194,7 @@ func (ws *warningStore) currentTemplate(w severity) Template {
 		}
 		return kept
 	}
-	return Template{string(ws.key), w, keep(ws.message), keep(ws.cause)}
+	return Template{string(ws.key), w, keep(ws.message), keep(ws.errorWords)}
 }
 
 // generalise replaces each of a template's words with wildcard if another line has a different word in that
@@ -212,7 +212,7 @@ func generalise[Word string | []byte](words []string, other []Word) {
 func (ws *warningStore) templateNumber(w severity) uint16 {
 	if n := ws.numbers[string(ws.key)]; n > 0 {
 		generalise(ws.Templates[n-1].Message, ws.message)
-		generalise(ws.Templates[n-1].Cause, ws.cause)
+		generalise(ws.Templates[n-1].Cause, ws.errorWords)
 		return n
 	}
 	if len(ws.Templates) == templatesMax {
@@ -236,7 +236,7 @@ func (ws *warningStore) countUnexplained(w severity, from Origin, line int) {
 		ws.Counts[countKey{from, t.Key}] = t
 	}
 	generalise(t.Message, ws.message)
-	generalise(t.Cause, ws.cause)
+	generalise(t.Cause, ws.errorWords)
 	t.LastLine = line
 	if t.Count++; len(t.Positions) < positionsMax {
 		t.Positions = append(t.Positions, Position{from.File, line})

@@ -22,17 +22,17 @@ func Walk(name string, from io.Reader, visit func(name string, content io.Reader
 
 // walker has what all members of an archive share. An archive has the limits of one file, so that a bomb comes to an end.
 type walker struct {
-	visit   func(string, io.Reader, error) bool
-	names   map[string]int
-	members int
-	bytes   int64
-	lines   int
-	refused bool // reading has failed at a limit
-	ended   bool
+	visit     func(string, io.Reader, error) bool
+	names     map[string]int
+	members   int
+	bytes     int64
+	lines     int
+	overLimit bool // reading has failed at a limit
+	ended     bool
 }
 
 func (w *walker) yield(name string, content io.Reader, err error) {
-	w.ended = w.ended || !w.visit(name, content, err) || w.refused
+	w.ended = w.ended || !w.visit(name, content, err) || w.overLimit
 }
 
 func (w *walker) exceeded() error {
@@ -56,7 +56,7 @@ type memberReader struct {
 
 func (m memberReader) Read(p []byte) (int, error) {
 	if err := m.walker.exceeded(); err != nil {
-		m.walker.refused = true
+		m.walker.overLimit = true
 		return 0, err
 	}
 	n, err := m.from.Read(p)
@@ -72,8 +72,8 @@ func (w *walker) walk(name string, from io.Reader, depth int) {
 	b, packed := w.unpack(from, depth)
 	head, _ := b.Peek(HeadBytes)
 	var err error
-	switch f := formOf(head); {
-	case w.refused:
+	switch f := fileTypeOf(head); {
+	case w.overLimit:
 		err = w.exceeded()
 	case f == nil && depth == 0:
 		w.yield(name, b, nil)
@@ -103,7 +103,7 @@ func (w *walker) walk(name string, from io.Reader, depth int) {
 func (w *walker) member(archive, name string, depth int, open func() (io.Reader, error)) {
 	name = path.Clean("/" + strings.ReplaceAll(name, `\`, "/"))
 	if w.members++; w.exceeded() != nil {
-		w.refused = true
+		w.overLimit = true
 		w.yield(archive, nil, w.exceeded())
 		return
 	}

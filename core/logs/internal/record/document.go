@@ -15,9 +15,9 @@ import (
 type document struct {
 	text    []byte // the values that are still open, without white space
 	open    []container
-	strings []stringPlace // for the strings in text
-	nested  bool          // the last entry was in an array
-	damaged bool          // an array was not closed
+	strings []stringPosition // for the strings in text
+	nested  bool             // the last entry was in an array
+	damaged bool             // an array was not closed
 }
 
 // container is an object or array whose end has not been read.
@@ -29,7 +29,7 @@ type container struct {
 	knowsWriter bool
 }
 
-type stringPlace struct{ offset, line int }
+type stringPosition struct{ offset, line int }
 
 const (
 	depthMax         = 32
@@ -153,7 +153,7 @@ func (d *document) mayContinue(c byte) bool {
 func (s *splitter) appendString() (closed bool, err error) {
 	d := &s.document
 	start := len(d.text)
-	d.strings, d.text = append(d.strings, stringPlace{start, s.lines + 1}), append(d.text, '"')
+	d.strings, d.text = append(d.strings, stringPosition{start, s.lines + 1}), append(d.text, '"')
 	for escaped, breaks := false, 0; !closed && err == nil && breaks <= wrappedLinesMax; {
 		var c byte
 		switch c, err = s.from.ReadByte(); {

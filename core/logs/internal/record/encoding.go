@@ -26,7 +26,7 @@ func (w *walker) unpack(from io.Reader, depth int) (b *bufio.Reader, packed bool
 		}
 		var err error
 		head, _ := b.Peek(16)
-		switch f := formOf(head); {
+		switch f := fileTypeOf(head); {
 		case f != nil && f.name == "gzip":
 			from, err = gzip.NewReader(layer)
 		case f != nil && f.name == "bzip2":
@@ -45,16 +45,16 @@ func decode(from io.Reader) io.Reader {
 	b = bufio.NewReaderSize(toUTF8(b), bufferBytes)
 	head, _ := b.Peek(bufferBytes)
 	feeds := bytes.Count(head, []byte("\n"))
-	return &plainReader{from: b, returnsEndLines: bytes.Count(head, []byte("\r")) > 2*feeds && feeds <= 1}
+	return &plainReader{from: b, crEndsLines: bytes.Count(head, []byte("\r")) > 2*feeds && feeds <= 1}
 }
 
 // plainReader removes a terminal's control sequences, such as the colours of grep and jq.
 type plainReader struct {
 	from io.Reader
-	// returnsEndLines is true if the lines end with a carriage return alone. In other files one is just a
+	// crEndsLines is true if the lines end with a carriage return alone. In other files one is just a
 	// character, as it is for the tools with which people look up a line by its number.
-	returnsEndLines bool
-	colours         colourFilter
+	crEndsLines bool
+	colours     colourFilter
 }
 
 func (r *plainReader) Read(p []byte) (n int, err error) {
@@ -62,7 +62,7 @@ func (r *plainReader) Read(p []byte) (n int, err error) {
 		n, err = r.from.Read(p)
 		n = len(r.colours.filter(p[:n]))
 	}
-	for i := 0; r.returnsEndLines && i < n; i++ {
+	for i := 0; r.crEndsLines && i < n; i++ {
 		if p[i] == '\r' {
 			p[i] = '\n'
 		}

@@ -16,7 +16,7 @@ type entry struct {
 type entryField struct {
 	parent, name []byte // such as "labels" and "pod_name" for resource.labels.pod_name
 	value        []byte
-	encoded      bool // value is JSON
+	isJSON       bool // value is JSON
 	role         role
 	rank         int // among the names of its role; lower is better
 }
@@ -73,7 +73,7 @@ func newField(parent, name []byte) entryField {
 }
 
 func (f *entryField) text() []byte {
-	if f.encoded {
+	if f.isJSON {
 		return unquote(f.value)
 	}
 	return f.value
@@ -120,7 +120,7 @@ func (e *entry) addJSON(parent, name, value []byte, depth int) {
 		return
 	}
 	f := newField(parent, name)
-	f.value, f.encoded = value, true
+	f.value, f.isJSON = value, true
 	if first, _ := cutElement(value); f.role != roleNone && len(first) == len(value)-2 && len(first) > 0 {
 		f.value = first // The "fields" of Elasticsearch have each value in an array.
 	}
@@ -218,7 +218,7 @@ func (e *entry) fill(it *item) (message []byte) {
 			message = f.value
 		}
 		it.text = new(colourFilter).filter(bytes.TrimRight(text, "\r\n"))
-		if f.encoded && e.named(f.parent, "caller") != nil && e.named(f.parent, "@timestamp") == nil {
+		if f.isJSON && e.named(f.parent, "caller") != nil && e.named(f.parent, "@timestamp") == nil {
 			for _, name := range []string{"host", "node", "filename"} { // etcd has fields with these names, too.
 				if own := e.named(f.parent, name); own != nil {
 					own.role = roleNone
@@ -249,26 +249,26 @@ func isEnvelope(text []byte) bool { return hasPrefix(text, `{"`) && !hasPrefix(t
 // fields, or both.
 func (e *entry) message() (*entryField, []byte) {
 	e.built = e.built[:0]
-	var spread *entryField
+	var parsed *entryField
 	for i := range e.fields {
 		f := &e.fields[i]
 		if f.role != roleMessage {
 			continue
 		}
 		if string(f.name) == "msg" {
-			spread = f
+			parsed = f
 			continue
 		}
 		text := f.text()
 		if format, _ := locate(text); format != formatNone && format != formatBare {
 			return f, text
 		}
-		if spread == nil && string(f.name) == "message" && (e.named(f.parent, "caller") != nil || e.named(f.parent, "ts") != nil) {
-			spread = f
+		if parsed == nil && string(f.name) == "message" && (e.named(f.parent, "caller") != nil || e.named(f.parent, "ts") != nil) {
+			parsed = f
 		}
 	}
-	if spread != nil {
-		return spread, e.rebuild(spread)
+	if parsed != nil {
+		return parsed, e.rebuild(parsed)
 	}
 	if f := e.best(roleMessage); f != nil {
 		return f, f.text()
@@ -311,7 +311,7 @@ func (e *entry) rebuild(message *entryField) []byte {
 
 func (e *entry) appendField(name string, f *entryField) {
 	e.built = append(appendQuoted(e.built, []byte(name)), ':')
-	if f.encoded {
+	if f.isJSON {
 		e.built = append(e.built, f.value...)
 	} else {
 		e.built = appendQuoted(e.built, f.value)

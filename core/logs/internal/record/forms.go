@@ -11,32 +11,32 @@ type NoLog string
 
 func (n NoLog) Error() string { return "it is not a log, but " + string(n) }
 
-// form is a kind of binary file, which is known by the bytes at an offset.
-type form struct {
+// fileType is a kind of binary file, which is known by the bytes at an offset.
+type fileType struct {
 	name   string
 	offset int
 	magic  string
 	err    error // why it is not read, and what to do
 }
 
-func packedWith(name, magic, command string) form {
-	return form{name, 0, magic, errors.New("it is compressed with " + name + " (unpack it with " + command + ")")}
+func compressedWith(name, magic, command string) fileType {
+	return fileType{name, 0, magic, errors.New("it is compressed with " + name + " (unpack it with " + command + ")")}
 }
 
-var forms = []form{
+var fileTypes = []fileType{
 	{name: "gzip", magic: "\x1f\x8b"},
 	{name: "bzip2", offset: 4, magic: "1AY&SY"},
 	{name: "zip", magic: "PK\x03\x04"},
 	{name: "zip", magic: "PK\x05\x06"},
 	{name: "tar", offset: 257, magic: "ustar\x00"},
 	{name: "tar", offset: 257, magic: "ustar  \x00"},
-	packedWith("xz", "\xfd7zXZ\x00", "xz -dk FILE"),
-	packedWith("lzma", "\x5d\x00\x00\x80\x00", "xz -dk FILE"),
-	packedWith("zstd", "\x28\xb5\x2f\xfd", "zstd -d FILE"),
-	packedWith("lz4", "\x04\x22\x4d\x18", "lz4 -d FILE"),
-	packedWith("compress", "\x1f\x9d", "uncompress FILE"),
-	packedWith("7-Zip", "7z\xbc\xaf\x27\x1c", "7z x FILE"),
-	packedWith("RAR", "Rar!\x1a\x07", "unrar x FILE"),
+	compressedWith("xz", "\xfd7zXZ\x00", "xz -dk FILE"),
+	compressedWith("lzma", "\x5d\x00\x00\x80\x00", "xz -dk FILE"),
+	compressedWith("zstd", "\x28\xb5\x2f\xfd", "zstd -d FILE"),
+	compressedWith("lz4", "\x04\x22\x4d\x18", "lz4 -d FILE"),
+	compressedWith("compress", "\x1f\x9d", "uncompress FILE"),
+	compressedWith("7-Zip", "7z\xbc\xaf\x27\x1c", "7z x FILE"),
+	compressedWith("RAR", "Rar!\x1a\x07", "unrar x FILE"),
 	{"journal", 0, "LPKSHHRH", errors.New("it is a binary systemd journal (convert it to text with journalctl --file FILE -o short-iso-precise > host.txt)")},
 	{"bbolt", 16, "\xed\xda\x0c\xed", NoLog("a bbolt database, such as etcd's db or a snapshot of it (etcdutl snapshot status FILE describes it)")},
 	// After its length, the first record has the type of a checksum.
@@ -46,11 +46,11 @@ var forms = []form{
 // HeadBytes is how much of a file MayBeLog needs.
 const HeadBytes = 4 << 10
 
-// formOf returns the form of a file that begins with head, or nil.
-func formOf(head []byte) *form {
-	for i, f := range forms {
+// fileTypeOf returns the form of a file that begins with head, or nil.
+func fileTypeOf(head []byte) *fileType {
+	for i, f := range fileTypes {
 		if len(head) > f.offset && bytes.HasPrefix(head[f.offset:], []byte(f.magic)) {
-			return &forms[i]
+			return &fileTypes[i]
 		}
 	}
 	return nil
@@ -60,7 +60,7 @@ func formOf(head []byte) *form {
 // files have control characters near their beginning. A log may start with NUL bytes: logrotate leaves them when it
 // truncates a file that is in use.
 func MayBeLog(head []byte) bool {
-	if formOf(head) != nil || bytes.HasPrefix(head, []byte("\xff\xfe")) || bytes.HasPrefix(head, []byte("\xfe\xff")) {
+	if fileTypeOf(head) != nil || bytes.HasPrefix(head, []byte("\xff\xfe")) || bytes.HasPrefix(head, []byte("\xfe\xff")) {
 		return true
 	}
 	isControl := func(c rune) bool { return c > 0 && c < '\b' || c > '\r' && c < ' ' && c != escape }

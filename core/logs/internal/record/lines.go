@@ -21,8 +21,8 @@ type splitter struct {
 	err   error
 	lines int // the number of complete lines read so far
 	last  int // the number of the last item
-	// counted is true if several entries share a line. Each of them gets the next number then.
-	counted bool
+	// countsEntries is true if several entries share a line. Each of them gets the next number then.
+	countsEntries bool
 
 	text     []byte
 	document document
@@ -46,7 +46,7 @@ func (s *splitter) next(it *item) bool {
 			continue
 		}
 		if it.number <= s.last {
-			it.number, s.counted = s.last+1, true
+			it.number, s.countsEntries = s.last+1, true
 		}
 		if s.last = it.number; s.last > linesMax {
 			s.err = errLines

@@ -95,10 +95,10 @@ func isTextLogPackage(name []byte) bool {
 }
 
 // formatAt returns the format of the record that b begins with. first says that b is a whole line.
-func formatAt(b []byte, first bool) format {
+func formatAt(b []byte, atLineStart bool) format {
 	switch b[0] {
 	case '{':
-		if isJSONRecord(b, first) {
+		if isJSONRecord(b, atLineStart) {
 			return formatJSON
 		}
 	case '[':
@@ -138,7 +138,7 @@ func formatAt(b []byte, first bool) format {
 
 // isJSONRecord reports whether b begins with a JSON object that is a record or may contain one. The first key decides if it is a
 // usual one, because the rest of the object may be on later lines.
-func isJSONRecord(b []byte, first bool) bool {
+func isJSONRecord(b []byte, atLineStart bool) bool {
 	b = bytes.TrimLeft(b[1:], " ")
 	if len(b) < 3 || b[0] != '"' {
 		return false
@@ -148,14 +148,14 @@ func isJSONRecord(b []byte, first bool) bool {
 	case "level", "ts", "logger", "caller", "msg":
 		return true
 	case "log", "stream", "time", "timestamp", "@timestamp", "message", "severity", "kubernetes":
-		if first {
+		if atLineStart {
 			return true
 		}
 	}
-	if first && len(name) > 0 && (name[0] == '_' || name[0] >= 'A' && name[0] <= 'Z') { // the journal's field names, such as MESSAGE or _HOSTNAME
+	if atLineStart && len(name) > 0 && (name[0] == '_' || name[0] >= 'A' && name[0] <= 'Z') { // the journal's field names, such as MESSAGE or _HOSTNAME
 		return true
 	}
-	if first {
+	if atLineStart {
 		return ContainsAny(b, `"msg"`, `message"`, `"log"`, `"line"`, `"MESSAGE"`, `"textPayload"`, `"body"`, `"_raw"`)
 	}
 	b = b[:min(len(b), 4096)] // A line may have many braces.

@@ -7,10 +7,10 @@ import (
 	"sort"
 )
 
-// sequence yields the lines of a file in the order in which they were written. It looks at the beginning of the file.
+// orderedLines yields the lines of a file in the order in which they were written. It looks at the beginning of the file.
 // Most files are in order, and pass through. The others are held in memory: exports, whose entries may come in
 // any order, and logs with the newest line first.
-type sequence struct {
+type orderedLines struct {
 	from  *splitter
 	held  []item
 	block []byte // the memory for the next held items
@@ -33,7 +33,7 @@ const (
 )
 
 // appendLine appends the next line to b. The time and writer of an entry come first, as kubectl would write them.
-func (q *sequence) appendLine(b []byte, count int) ([]byte, bool) {
+func (q *orderedLines) appendLine(b []byte, count int) ([]byte, bool) {
 	it := &q.current
 	if q.rest == nil {
 		if len(q.held) > 0 {
@@ -80,7 +80,7 @@ func (it *item) appendPrefix(b []byte) []byte {
 }
 
 // hold reads the next item into memory.
-func (q *sequence) hold() bool {
+func (q *orderedLines) hold() bool {
 	var it item
 	if q.bytes > heldBytesMax && q.from.err == nil {
 		q.from.err = errHeldBytes
@@ -99,9 +99,9 @@ func (q *sequence) hold() bool {
 	return true
 }
 
-// arrange decides on the order, and if it must change, reads the whole file. Logs that were joined go back in time
+// decideOrder decides on the order, and if it must change, reads the whole file. Logs that were joined go back in time
 // once for each log, and one with the newest line first does so at almost every line.
-func (q *sequence) arrange() {
+func (q *orderedLines) decideOrder() {
 	q.probe = &Reader{writers: map[string]string{}}
 	last := map[string]timestamp{}
 	forward, back, envelopes := 0, 0, true
@@ -142,13 +142,13 @@ func (q *sequence) arrange() {
 	}
 }
 
-func (q *sequence) holdRest() {
+func (q *orderedLines) holdRest() {
 	for q.hold() {
 	}
 }
 
 // openEnvelopes turns the held lines of a log shipper into entries.
-func (q *sequence) openEnvelopes() {
+func (q *orderedLines) openEnvelopes() {
 	var e entry
 	for i := range q.held {
 		if it := &q.held[i]; isEnvelope(it.text) {
@@ -161,7 +161,7 @@ func (q *sequence) openEnvelopes() {
 }
 
 // ownTime returns the time, in UTC, and the writer that an item's text has if it is a record.
-func (q *sequence) ownTime(it *item) (timestamp, string) {
+func (q *orderedLines) ownTime(it *item) (timestamp, string) {
 	l := line{text: it.text}
 	if l.format, l.start = locate(l.text); l.format == formatNone {
 		return timestamp{}, ""
@@ -173,7 +173,7 @@ func (q *sequence) ownTime(it *item) (timestamp, string) {
 
 // sortEntries sorts an export by its times. These are often whole milliseconds, so among equal ones the records' own
 // times decide, or else the direction of the export.
-func (q *sequence) sortEntries() {
+func (q *orderedLines) sortEntries() {
 	type key struct {
 		at    Time
 		index int
@@ -216,12 +216,12 @@ func (q *sequence) sortEntries() {
 
 // reverse puts the oldest line first. tac and journalctl turn round every line, but a log viewer keeps a record
 // together with its stack trace, and a chat wraps the lines after they were reversed.
-func (q *sequence) reverse() {
+func (q *orderedLines) reverse() {
 	for from, to := 0, 1; from < len(q.held); from, to = to, to+1 {
 		for to < len(q.held) && !hasTime(q.held[to].text) {
 			to++
 		}
-		if group := q.held[from:to]; len(group) > 1 && readsForward(group) {
+		if group := q.held[from:to]; len(group) > 1 && isInWrittenOrder(group) {
 			slices.Reverse(group)
 		}
 	}
@@ -236,8 +236,8 @@ func hasTime(text []byte) bool {
 	return f != formatNone
 }
 
-// readsForward reports whether the lines after a record continue it. A stack trace ends with a file and a line number.
-func readsForward(group []item) bool {
+// isInWrittenOrder reports whether the lines after a record continue it. A stack trace ends with a file and a line number.
+func isInWrittenOrder(group []item) bool {
 	l := line{text: group[0].text}
 	if l.format, l.start = locate(l.text); l.isIncomplete() {
 		return true

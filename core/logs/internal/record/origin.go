@@ -67,7 +67,7 @@ func isEtcdCaller(caller []byte) bool {
 
 // mayRunEtcd reports whether a program in the journal is etcd or embeds it.
 func (r *Reader) mayRunEtcd(program []byte) bool {
-	return ContainsAny(program, "etcd", "k3s", "rke2", "k0s", "rancher") || bytes.Equal(program, r.host)
+	return ContainsAny(program, "etcd", "k3s", "rke2", "k0s", "rancher") || bytes.Equal(program, r.hostProgram)
 }
 
 // isOtherComponent reports whether a line has a header that etcd never writes. Kubernetes distributions that embed etcd put the

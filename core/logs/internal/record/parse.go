@@ -68,7 +68,7 @@ func (r *Reader) parse(l *line) {
 	}
 	r.isDgraph = r.isDgraph || rec.Program == Dgraph
 	if f != formatNone && len(outer.program) > 0 && rec.FromEtcd() {
-		r.host = append(r.host[:0], outer.program...)
+		r.hostProgram = append(r.hostProgram[:0], outer.program...)
 	}
 	rec.Message = bytes.TrimRight(rec.Message, " \t")
 	rec.More, rec.wrappedBy = l.more, l.wrappedBy

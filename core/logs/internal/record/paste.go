@@ -8,14 +8,14 @@ import (
 
 // paste is the state for undoing what chats, terminals and web pages do to lines: they break, glue, quote and escape them.
 type paste struct {
-	glued   []byte // the rest of a line that has several records
-	buffer  []byte // holds glued
-	number  int    // the number of that line
-	joined  []joinedLine
-	widths  [2]int // the longest part of a broken record, as written and without its escapes
-	width   int    // the length of the last such part
-	atWords bool   // the file's lines are broken between words
-	scratch []byte
+	glued        []byte // the rest of a line that has several records
+	buffer       []byte // holds glued
+	number       int    // the number of that line
+	joined       []joinedLine
+	maxWidths    [2]int // the longest part of a broken record, as written and without its escapes
+	lastWidth    int    // the length of the last such part
+	wrapsAtWords bool   // the file's lines are broken between words
+	scratch      []byte
 }
 
 // joinedLine is the position of a line within the text of a broken record.
@@ -23,35 +23,35 @@ type joinedLine struct{ number, from, to int }
 
 // findRecord reads lines into l until one contains a record. It attaches the lines in between to open,
 // which is the previous record or nil.
-func (r *Reader) findRecord(l, open *line) bool {
+func (r *Reader) findRecord(l, prev *line) bool {
 	l.format = formatNone
 	r.paste.joined = r.paste.joined[:0]
-	joining := open != nil && open.isIncomplete()
+	joining := prev != nil && prev.isIncomplete()
 	for count := 0; r.nextLine(l); {
-		if joining && l.looksLikeRestOf(open) {
+		if joining && l.looksLikeRestOf(prev) {
 			l.format = formatNone
 		}
 		if l.format != formatNone {
 			return true
 		}
-		if open != nil && len(l.text) > 0 && count < wrappedLinesMax {
+		if prev != nil && len(l.text) > 0 && count < wrappedLinesMax {
 			count++
-			program, message := r.splitStray(l.text, open)
+			program, message := r.splitStray(l.text, prev)
 			joining = joining && len(program) == 0 && !isCrash(message) && !isOtherComponent(message)
 			if joining {
-				end := len(open.text)
+				end := len(prev.text)
 				r.paste.joined = append(r.paste.joined, joinedLine{l.number, end, end + len(message)})
-				open.text = append(open.text, message...)
-				joining = open.isIncomplete()
+				prev.text = append(prev.text, message...)
+				joining = prev.isIncomplete()
 				continue
 			}
-			open.more = append(open.more, l.text...)
+			prev.more = append(prev.more, l.text...)
 		}
 		r.Foreign++
 		if isEscaped(l.text) {
 			l.text = unescape(l.text)
 		}
-		r.reportStray(l.number, l.text, open)
+		r.reportStray(l.number, l.text, prev)
 	}
 	return false
 }
@@ -102,10 +102,10 @@ func (r *Reader) nextLine(l *line) bool {
 }
 
 // looksLikeRestOf reports whether a line continues a broken record, and only looks like a new one.
-func (l *line) looksLikeRestOf(open *line) bool {
+func (l *line) looksLikeRestOf(prev *line) bool {
 	isBare := l.format == formatBare && !isJournalLine(l.text)
 	// The line may have been broken off just before a JSON object within the record.
-	isFieldValue := l.format == formatJSON && l.start == 0 && bytes.HasSuffix(open.text, []byte(`":`)) && !hasPrefix(l.text, `{"level"`)
+	isFieldValue := l.format == formatJSON && l.start == 0 && bytes.HasSuffix(prev.text, []byte(`":`)) && !hasPrefix(l.text, `{"level"`)
 	return isBare || l.format == formatJSONTail || isFieldValue
 }
 
@@ -215,8 +215,8 @@ func (l *line) isIncomplete() bool {
 	return l.format != formatJSON || valueEnd(text[min(l.start, len(text)):]) == 0
 }
 
-// finish completes a record when the next one has been found.
-func (r *Reader) finish(l *line) {
+// finishRecord completes a record when the next one has been found.
+func (r *Reader) finishRecord(l *line) {
 	p := &r.paste
 	if len(p.joined) > 0 && l.isIncomplete() { // The record was truncated, so the following lines may not be part of it.
 		for _, part := range p.joined {
@@ -254,7 +254,7 @@ func (p *paste) restoreSpaces(l *line) {
 	for _, next := range p.joined {
 		if from > 0 || l.start == 0 { // A prefix may have been added after the break.
 			n := measure(l.text[from:next.from])
-			p.widths = [2]int{max(p.widths[0], n[0]), max(p.widths[1], n[1])}
+			p.maxWidths = [2]int{max(p.maxWidths[0], n[0]), max(p.maxWidths[1], n[1])}
 		}
 		from = next.from
 	}
@@ -264,20 +264,20 @@ func (p *paste) restoreSpaces(l *line) {
 		part, rest := l.text[from:at], l.text[at:next.to+added]
 		n := measure(part)
 		word, _ := cutWord(rest)
-		isNarrow := n[0] < p.widths[0] && n[1] < p.widths[1] && n[0] != p.width
-		wordOverflows := n[0]+len(word) >= p.widths[0]
-		brokeEarly := isNarrow && wordOverflows && (from > 0 || l.start == 0 || p.atWords)
-		brokeAtWord := brokeEarly || p.atWords && bytes.IndexByte(part, ' ') >= 0
+		isNarrow := n[0] < p.maxWidths[0] && n[1] < p.maxWidths[1] && n[0] != p.lastWidth
+		wordOverflows := n[0]+len(word) >= p.maxWidths[0]
+		brokeEarly := isNarrow && wordOverflows && (from > 0 || l.start == 0 || p.wrapsAtWords)
+		brokeAtWord := brokeEarly || p.wrapsAtWords && bytes.IndexByte(part, ' ') >= 0
 		isText := func(c byte) bool {
 			return isAlphanumeric(c) || c == '(' || c == ')' || c == '[' || c == ']' || c == ':' || c == ','
 		}
 		isInText := len(part) > 0 && len(rest) > 0 && isText(part[len(part)-1]) && isText(rest[0])
 		if brokeAtWord && isInText {
-			p.atWords = p.atWords || n[0]+1 < p.widths[0] && l.start == 0
+			p.wrapsAtWords = p.wrapsAtWords || n[0]+1 < p.maxWidths[0] && l.start == 0
 			l.text = slices.Insert(l.text, at, ' ')
 			added++
 		}
-		from, p.width = next.from+added, n[0]
+		from, p.lastWidth = next.from+added, n[0]
 	}
 }
 

@@ -53,7 +53,7 @@ type Reader struct {
 	// of a panic. It may be called before Next has returned the preceding record.
 	Stray func(*Record)
 
-	from    sequence
+	from    orderedLines
 	current *line // the record that Next returns
 	next    *line // the following record, which has been read ahead
 	writers map[string]string
@@ -64,7 +64,7 @@ type Reader struct {
 	prefixClock prefixClock
 	fields      []byte // the fields of a record in another syntax, as JSON
 	isDgraph    bool   // the file is a log of Dgraph, so lines with the header of Kubernetes are not foreign
-	host        []byte // the last program that a log shipper named for a record of etcd
+	hostProgram []byte // the last program that a log shipper named for a record of etcd
 }
 
 // line holds the text of an input line, and the format and offset of the record in it.
@@ -81,12 +81,12 @@ type line struct {
 // NewReader returns a reader of a log, which may be written in UTF-16, or an export. Walk unpacks files and opens archives.
 func NewReader(from io.Reader) *Reader {
 	r := &Reader{
-		from:    sequence{from: newSplitter(from)},
+		from:    orderedLines{from: newSplitter(from)},
 		current: &line{},
 		next:    &line{},
 		writers: map[string]string{},
 	}
-	r.from.arrange()
+	r.from.decideOrder()
 	return r
 }
 
@@ -97,7 +97,7 @@ func (r *Reader) Next() bool {
 		return false
 	}
 	r.findRecord(r.next, r.current)
-	r.finish(r.current)
+	r.finishRecord(r.current)
 	r.parse(r.current)
 	r.noteEnding(&r.Record)
 	r.current.format = formatNone
@@ -110,7 +110,7 @@ func (r *Reader) Err() error { return r.from.from.failure() }
 // Numbering returns the numbers that the lines read so far have in the file.
 func (r *Reader) Numbering() Numbering {
 	n, file := r.from.numbering, r.from.from
-	n.Lines, n.Counted = max(file.lines, file.last), file.counted
+	n.Lines, n.Counted = max(file.lines, file.last), file.countsEntries
 	return n
 }
 

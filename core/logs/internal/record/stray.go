@@ -4,12 +4,12 @@ import "bytes"
 
 // reportStray passes a line without a record to r.Stray, unless it is from another program and not about etcd. open is the
 // previous record, or nil.
-func (r *Reader) reportStray(number int, text []byte, open *line) {
+func (r *Reader) reportStray(number int, text []byte, prev *line) {
 	if r.Stray == nil || len(text) == 0 {
 		return
 	}
-	program, message := r.splitStray(text, open)
-	isNote := isStatusLine(message) || isToolNote(message) || open != nil && open.format == formatConsole && isZapFrame(message)
+	program, message := r.splitStray(text, prev)
+	isNote := isStatusLine(message) || isToolNote(message) || prev != nil && prev.format == formatConsole && isZapFrame(message)
 	if isNote {
 		return
 	}
@@ -23,8 +23,8 @@ func (r *Reader) reportStray(number int, text []byte, open *line) {
 		}
 	default:
 		var last []byte
-		if open != nil {
-			last, _ = splitJournalLine(open.text)
+		if prev != nil {
+			last, _ = splitJournalLine(prev.text)
 		}
 		if !r.mayRunEtcd(program) && !bytes.Equal(program, last) {
 			return
@@ -46,15 +46,15 @@ func (r *Reader) reportStray(number int, text []byte, open *line) {
 
 // splitStray splits a line without a record. program is empty unless the line is from the journal. open is the previous record, or
 // nil.
-func (r *Reader) splitStray(text []byte, open *line) (program, message []byte) {
+func (r *Reader) splitStray(text []byte, prev *line) (program, message []byte) {
 	if program, message = splitJournalLine(text); len(program) > 0 {
 		return program, message
 	}
 	if message = withoutPrefix(text); len(message) < len(text) {
 		return nil, message
 	}
-	if open != nil && open.start > 0 && open.format != formatJSONTail && bytes.HasPrefix(text, open.text[:open.start]) {
-		return nil, text[open.start:]
+	if prev != nil && prev.start > 0 && prev.format != formatJSONTail && bytes.HasPrefix(text, prev.text[:prev.start]) {
+		return nil, text[prev.start:]
 	}
 	rest := text
 	for range prefixWordsMax { // The previous record may be another writer's.
