@@ -12,22 +12,22 @@ import (
 	"strings"
 )
 
-// Walk calls visit for each log in a file: for the file itself or, if it is a zip or tar archive, for each member that may be a
-// log. A member's name is the archive's, a slash and its path. If a log cannot be read, visit gets the reason instead of
-// the content. Walk ends when visit returns false.
+// Walk calls visit for each log in a file: for the file itself or, if it is a zip or tar archive, for each member that
+// may be a log. A member is named ARCHIVE/PATH. If a log cannot be read, visit gets an error instead of the content.
+// Walk stops when visit returns false.
 func Walk(name string, from io.Reader, visit func(name string, content io.Reader, err error) bool) {
 	w := walker{visit: visit, names: map[string]int{}}
 	w.walk(name, from, 0)
 }
 
-// walker has what all members of an archive share. An archive has the limits of one file, so that a bomb comes to an end.
+// walker holds the state of one Walk. All members of an archive share the limits for one file, to stop zip bombs.
 type walker struct {
 	visit     func(string, io.Reader, error) bool
 	names     map[string]int
 	members   int
 	bytes     int64
 	lines     int
-	overLimit bool // reading has failed at a limit
+	overLimit bool
 	ended     bool
 }
 
@@ -47,7 +47,7 @@ func (w *walker) exceeded() error {
 	return nil
 }
 
-// memberReader charges what it reads to the limits of the archive.
+// memberReader counts the bytes and lines that it reads towards the archive's limits.
 type memberReader struct {
 	from   io.Reader
 	walker *walker
@@ -99,7 +99,7 @@ func (w *walker) walk(name string, from io.Reader, depth int) {
 	}
 }
 
-// member walks a file in an archive, unless an operating system has added it for its own use.
+// member walks a file in an archive, unless it is macOS metadata.
 func (w *walker) member(archive, name string, depth int, open func() (io.Reader, error)) {
 	name = path.Clean("/" + strings.ReplaceAll(name, `\`, "/"))
 	if w.members++; w.exceeded() != nil {
@@ -168,8 +168,8 @@ func (w *walker) walkZip(name string, file io.Reader, content *bufio.Reader, dep
 	return nil
 }
 
-// randomAccess returns the file if it can be read at any offset, and otherwise a copy of its content. The list of a zip archive's
-// members is at its end.
+// randomAccess returns the file if it can be read at any offset, and otherwise a copy of its content. A zip archive
+// needs random access because its directory is at the end.
 func (w *walker) randomAccess(file, content io.Reader) (io.ReaderAt, int64, error) {
 	if f, is := file.(interface {
 		io.ReaderAt

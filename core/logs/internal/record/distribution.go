@@ -3,9 +3,9 @@ package record
 // Distribution is a product that sets up etcd and manages its members.
 type Distribution uint8
 
-// A later one overrules an earlier one, because several also use kubeadm's paths.
+// If a log matches several distributions, the highest value wins, because some of them also use kubeadm's paths.
 const (
-	PlainEtcd Distribution = iota // also if the logs don't show it
+	PlainEtcd Distribution = iota // also used if the distribution is unknown
 	Kubeadm
 	OpenShift
 	Talos
@@ -14,7 +14,7 @@ const (
 	RKE2
 )
 
-// distributionMarks are the folders in which each keeps etcd's data or certificates, and its tag in the journal.
+// distributionMarks are strings that identify each distribution, such as its etcd directories and its journal tag.
 var distributionMarks = [...][]string{
 	Kubeadm:   {"/etc/kubernetes/pki/etcd/"},
 	OpenShift: {"/etc/kubernetes/static-pod-certs/", "openshift-etcd"},
@@ -24,7 +24,7 @@ var distributionMarks = [...][]string{
 	RKE2:      {"/rancher/rke2/", " rke2[", `"rke2-server.service"`},
 }
 
-// DistributionIn returns the distribution that a line or the path of a log shows.
+// DistributionIn returns the distribution that a line or a log's path points to.
 func DistributionIn(text []byte) Distribution {
 	for d := RKE2; d > PlainEtcd; d-- {
 		if ContainsAny(text, distributionMarks[d]...) {
@@ -34,5 +34,5 @@ func DistributionIn(text []byte) Distribution {
 	return PlainEtcd
 }
 
-// Distribution returns the distribution that a record shows.
+// Distribution returns the distribution that a record points to.
 func (rec *Record) Distribution() Distribution { return max(rec.wrappedBy, DistributionIn(rec.text)) }

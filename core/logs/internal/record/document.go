@@ -9,22 +9,22 @@ import (
 	"sort"
 )
 
-// document is the state of reading JSON that is not one record on one line: indented records, or an export with
-// its entries in an array at any depth. Each entry is dropped as soon as it is complete, so the
-// document may be of any size.
+// document is the state of parsing JSON other than one record per line: indented records, or an export whose entries
+// are in an array at any depth. Each entry is removed from the buffer once it is complete, so the document may be of
+// any size.
 type document struct {
-	text    []byte // the values that are still open, without white space
+	text    []byte // the JSON read so far, without white space and finished entries
 	open    []container
-	strings []stringPosition // for the strings in text
+	strings []stringPosition // the offset and the line of each string in text
 	nested  bool             // the last entry was in an array
 	damaged bool             // an array was not closed
 }
 
 // container is an object or array whose end has not been read.
 type container struct {
-	start  int // in document.text
-	member int // where its current member starts
-	// writer is the pod or host that the fields before an array name, such as the labels of a stream of Loki.
+	start  int // its offset in document.text
+	member int // the offset of its current field or element
+	// writer is the pod or host of an array's entries, if a field before the array names it, as in Loki's exports.
 	writer      []byte
 	knowsWriter bool
 }
@@ -71,7 +71,7 @@ func (s *splitter) atDocument() bool {
 	return probe.readDocument(&item{}) && probe.document.nested
 }
 
-// peek returns up to n of the next bytes. An error is kept for the read that comes to it: see limitedReader.
+// peek returns up to n of the next bytes. It can ignore errors, because limitedReader repeats them on a later read.
 func (s *splitter) peek(n int) []byte {
 	head, _ := s.from.Peek(n)
 	return head
@@ -136,7 +136,8 @@ func (s *splitter) readDocument(it *item) bool {
 	}
 }
 
-// mayContinue reports whether a byte outside of a string can be JSON: a colon, or a part of a number, true, false or null.
+// mayContinue reports whether c, which is outside any string, can be valid JSON here: a colon, or a part of a number,
+// true, false or null.
 func (d *document) mayContinue(c byte) bool {
 	top := d.open[len(d.open)-1]
 	if !d.isArray(top) && len(d.text) == top.member {
@@ -176,7 +177,8 @@ func (s *splitter) appendString() (closed bool, err error) {
 	return closed, err
 }
 
-// takeEntry turns the value from start to the end of the text into an item, if it is an entry.
+// takeEntry reports whether the value d.text[start:] is an entry. If so, it fills in the item and removes the value
+// from the buffer.
 func (s *splitter) takeEntry(start int, it *item) bool {
 	d := &s.document
 	var writer []byte
@@ -206,7 +208,7 @@ func (s *splitter) takeEntry(start int, it *item) bool {
 	return true
 }
 
-// endDocument skips the rest of the document's last line, unless more follows in it.
+// endDocument skips the white space and commas after a document, up to and including the end of the line.
 func (s *splitter) endDocument() {
 	s.document.truncate(0)
 	head := s.peek(128)
@@ -221,8 +223,8 @@ func (s *splitter) endDocument() {
 	}
 }
 
-// abandonDocument ends a document at an error or at text that is not JSON. What it has of a single record
-// still counts, because people cut the records that they paste.
+// abandonDocument ends a document at an error or at text that is not JSON. It still tries to make an item from an
+// unfinished record, because pasted records are often cut short.
 func (s *splitter) abandonDocument(it *item, err error) bool {
 	d := &s.document
 	d.damaged = d.damaged || d.nested && slices.ContainsFunc(d.open, d.isArray)

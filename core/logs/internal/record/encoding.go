@@ -15,8 +15,8 @@ import (
 // bufferBytes is the size of the buffers for reading.
 const bufferBytes = 64 << 10
 
-// unpack removes up to two layers of gzip or bzip2, and reports whether there were any. Within an archive, it charges each packed
-// layer to the limits.
+// unpack removes up to two layers of gzip or bzip2, and reports whether there were any. Inside an archive, the
+// compressed bytes count towards the limits too.
 func (w *walker) unpack(from io.Reader, depth int) (b *bufio.Reader, packed bool) {
 	b = bufio.NewReaderSize(&limitedReader{from: from}, bufferBytes)
 	for range 2 {
@@ -51,8 +51,8 @@ func decode(from io.Reader) io.Reader {
 // plainReader removes a terminal's control sequences, such as the colours of grep and jq.
 type plainReader struct {
 	from io.Reader
-	// crEndsLines is true if the lines end with a carriage return alone. In other files one is just a
-	// character, as it is for the tools with which people look up a line by its number.
+	// crEndsLines is true if the file's lines end with a lone carriage return. In other files a carriage return does
+	// not end a line, so that our line numbers agree with those of grep and sed.
 	crEndsLines bool
 	colours     colourFilter
 }
@@ -72,7 +72,8 @@ func (r *plainReader) Read(p []byte) (n int, err error) {
 
 const escape = '\x1b'
 
-// colourFilter is the state between the parts of a text: 0, escape after that byte, or '[' within a sequence.
+// colourFilter removes control sequences from a text that arrives in chunks. Its value is the state between chunks: 0
+// in plain text, escape just after an escape byte, and '[' inside a sequence.
 type colourFilter byte
 
 // filter removes control sequences in place.

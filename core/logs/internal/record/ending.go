@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// Ending holds the last line of a writer, and the last error of any program on its host or in its pod.
+// Ending describes how a writer's log ends: its last line, and the last error of any program on that host or in that
+// pod.
 type Ending struct {
 	Writer      string // as in Record
 	Last, Error Message
@@ -14,25 +15,26 @@ type Ending struct {
 // IsError reports whether the last line is an error.
 func (e Ending) IsError() bool { return e.Error.Line > 0 && e.Error.Line == e.Last.Line }
 
-// Message is what a line says, without its time and its level.
+// Message is the text of a line, without its time and its level.
 type Message struct {
 	Line int // 0 if there is no such line
 	Text []byte
 }
 
-// Limits for the endings of a file. A report quotes less.
+// Limits for the Endings of one file. They exceed what a report quotes.
 const (
 	endingsMax      = 20
 	messageBytesMax = 1000
 )
 
-// noteEnding takes a line into account. A line without a record may come before the record above it.
+// noteEnding updates the Ending of the record's writer. It compares line numbers because the reader reads ahead, so a
+// stray line may arrive here before the record that precedes it.
 func (r *Reader) noteEnding(rec *Record) {
 	i := slices.IndexFunc(r.Endings, func(e Ending) bool { return e.Writer == rec.Writer || e.Writer == "" })
 	switch {
 	case len(rec.Message) == 0, i < 0 && len(r.Endings) == endingsMax:
 		return
-	case i < 0 && rec.Writer == "" && len(r.Endings) > 0: // It continues a log.
+	case i < 0 && rec.Writer == "" && len(r.Endings) > 0: // Assume the same writer as for the previous line.
 		i = r.lastEnding
 	case i < 0:
 		i, r.Endings = len(r.Endings), append(r.Endings, Ending{})

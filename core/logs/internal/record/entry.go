@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// entry is a flat list of the fields that an export has for one line of a log. All exports, as JSON or CSV, are
-// read through it, and only the names of the fields tell what they mean.
+// entry holds the flattened fields of one entry of a JSON or CSV export. The same code serves all log stores, by
+// guessing the meaning of a field from its name.
 type entry struct {
 	fields []entryField
 	built  []byte // the record that rebuild has written
@@ -16,11 +16,12 @@ type entry struct {
 type entryField struct {
 	parent, name []byte // such as "labels" and "pod_name" for resource.labels.pod_name
 	value        []byte
-	isJSON       bool // value is JSON
+	isJSON       bool
 	role         role
-	rank         int // among the names of its role; lower is better
+	rank         int // the position of its name in roleNames; lower is better
 }
 
+// role is the meaning of a field.
 type role uint8
 
 const (
@@ -30,7 +31,8 @@ const (
 	roleWriter
 )
 
-// roleNames are the names of the fields that matter, in lower case and with the best first. A name may include its parent's.
+// roleNames lists the field names for each role, in lower case and in order of preference. A name may be qualified with
+// its parent, as in "pod.name".
 var roleNames = [...]string{
 	roleMessage: "textpayload log @message message line _raw body content original msg",
 	roleTime:    "tsns __realtime_timestamp @timestamp timestamp _time time date datetime",
@@ -105,7 +107,7 @@ func (e *entry) addValue(value []byte) {
 	}
 }
 
-// cutElement splits the first element from an array, or from its rest.
+// cutElement splits off the first element of a JSON array. b is the whole array, or the rest from an earlier call.
 func cutElement(b []byte) (element, rest []byte) {
 	if len(b) == 0 || b[0] != '[' && b[0] != ',' {
 		return nil, nil
@@ -154,7 +156,8 @@ func (e *entry) addLabels(b []byte) (rest []byte, ok bool) {
 	return bytes.CutPrefix(b, []byte("}"))
 }
 
-// readLabelledLine takes apart a line of logcli: a time, labels and the log's line. It leaves other lines as they are.
+// readLabelledLine parses a line from Loki's logcli, which has a time, labels and the original line. It leaves other
+// lines unchanged.
 func (e *entry) readLabelledLine(it *item) {
 	const shortest, longest = len("2006-01-02T15:04:05Z "), len("2006-01-02T15:04:05.000000000+01:00 {")
 	if len(it.text) <= longest || it.text[4] != '-' {
@@ -172,7 +175,7 @@ func (e *entry) readLabelledLine(it *item) {
 	}
 }
 
-// best returns the field with the best name for a role, or nil.
+// best returns the field with the most preferred name for a role, or nil.
 func (e *entry) best(r role) (best *entryField) {
 	for i := range e.fields {
 		if f := &e.fields[i]; f.role == r && (best == nil || f.rank < best.rank) {
@@ -209,7 +212,7 @@ func (e *entry) writer() []byte {
 
 // fill sets an item's text, time and writer. It returns the value that holds the message, or nil if there is none.
 func (e *entry) fill(it *item) (message []byte) {
-	for range 3 { // A shipper may have wrapped the line before the store did.
+	for range 3 { // The line in the entry may itself be an envelope.
 		f, text := e.message()
 		if f == nil {
 			break
@@ -245,8 +248,8 @@ func (e *entry) fill(it *item) (message []byte) {
 // isEnvelope reports whether a text is a JSON object that does not begin like one of etcd's records.
 func isEnvelope(text []byte) bool { return hasPrefix(text, `{"`) && !hasPrefix(text, `{"level"`) }
 
-// message returns the field with the message, and the log's line. A shipper may have kept the line, spread its
-// fields, or both.
+// message returns the field that holds the message, and the log line. A shipper may have kept the original line, parsed
+// it into separate fields, or done both. If there are only separate fields, the line is rebuilt from them.
 func (e *entry) message() (*entryField, []byte) {
 	e.built = e.built[:0]
 	var parsed *entryField
@@ -276,7 +279,7 @@ func (e *entry) message() (*entryField, []byte) {
 	return nil, nil
 }
 
-// rebuild writes a message and the fields next to it as a record in etcd's JSON.
+// rebuild assembles a record in etcd's JSON format from a message field and its siblings.
 func (e *entry) rebuild(message *entryField) []byte {
 	e.built = append(e.built, '{')
 	if level := e.named(message.parent, "level"); level != nil {

@@ -2,7 +2,7 @@ package record
 
 import "bytes"
 
-// envelope is what other tools have noted about a record, in a prefix or in a JSON object around it.
+// envelope holds the metadata that other tools have added to a record, in a prefix or in a JSON object around it.
 type envelope struct {
 	at      timestamp
 	writer  []byte // a pod, a container or a host
@@ -10,7 +10,7 @@ type envelope struct {
 	program []byte // the name of the program or its container
 }
 
-// addPrefix notes the prefix of a line that a log shipper has wrapped.
+// addPrefix adds the time and the writer from the prefix of the line inside an envelope.
 func (e *envelope) addPrefix(prefix []byte) {
 	at, writer := parsePrefix(prefix)
 	if len(writer) > 0 {
@@ -24,14 +24,15 @@ func (e *envelope) addPrefix(prefix []byte) {
 // objectsDepthMax limits how deeply a log shipper's objects are nested.
 const objectsDepthMax = 4
 
-// jsonParts are the parts of a JSON object that may be a record, or hold one.
+// jsonParts is the best candidate for the message in a JSON object, which may be a record or an envelope.
 type jsonParts struct {
-	object  []byte // the object that has message
+	object  []byte // the object that contains the message
 	message []byte // with its quotes
-	rank    int    // of the message's key; see messageRank
+	rank    int    // the messageRank of the message's key
 }
 
-// messageRank returns 0 unless a key holds a log's message. If an object has several such keys, the highest rank counts.
+// messageRank ranks the keys that can hold a log message, and returns 0 for other keys. If an object has several such
+// keys, the highest rank wins.
 func messageRank(key []byte) int {
 	switch string(key) {
 	case "msg":
@@ -50,8 +51,8 @@ func messageRank(key []byte) int {
 // its text.
 const rankOwnMessage = 4
 
-// writerRank returns 0 unless a key names who wrote a line. parent is the key of the enclosing object. A pod identifies a member
-// better than a host, which may run several.
+// writerRank ranks the keys that can name a line's writer, and returns 0 for other keys. parent is the key of the
+// enclosing object. A pod ranks above a host, because a host may run several etcd members.
 func writerRank(parent, key []byte) int {
 	if string(key) == "name" {
 		key = parent
@@ -99,7 +100,7 @@ func (p *jsonParts) scan(object, parent []byte, depth int, e *envelope) {
 	}
 }
 
-// isEtcdField reports whether a key that looks like a shipper's belongs to the record: etcd logs the hosts that it resolves.
+// isEtcdField reports whether a "host" key is etcd's own field, for a host name that it resolves, and not a shipper's.
 func isEtcdField(object, key []byte) bool {
 	return string(key) == "host" && ContainsAny(object[:min(len(object), 4096)], `"caller":"netutil/`, `"caller": "netutil/`)
 }
@@ -112,7 +113,7 @@ func isTimeKey(key []byte) bool {
 	return false
 }
 
-// parseReordered is like parseJSON, for keys in any order, with other names, and in nested objects.
+// parseReordered is the slow path of parseJSON. It accepts keys in any order, alternative key names and nested objects.
 func (rec *Record) parseReordered(b []byte, outer *envelope) (at timestamp, inner []byte) {
 	var p jsonParts
 	p.scan(b, nil, 0, outer)

@@ -5,18 +5,18 @@ import (
 	"errors"
 )
 
-// NoLog is the error for a file that is known to be something else, so that no log is missing without it. Its text says
-// what the file is.
+// NoLog is the error for a file that is recognised as something other than a log, such as etcd's database. Skipping
+// such a file loses no log lines. The string says what the file is.
 type NoLog string
 
 func (n NoLog) Error() string { return "it is not a log, but " + string(n) }
 
-// fileType is a kind of binary file, which is known by the bytes at an offset.
+// fileType is a binary file format, recognised by the magic bytes at an offset.
 type fileType struct {
 	name   string
 	offset int
 	magic  string
-	err    error // why it is not read, and what to do
+	err    error // why such a file cannot be read, and what to do; nil if it can be read
 }
 
 func compressedWith(name, magic, command string) fileType {
@@ -39,14 +39,14 @@ var fileTypes = []fileType{
 	compressedWith("RAR", "Rar!\x1a\x07", "unrar x FILE"),
 	{"journal", 0, "LPKSHHRH", errors.New("it is a binary systemd journal (convert it to text with journalctl --file FILE -o short-iso-precise > host.txt)")},
 	{"bbolt", 16, "\xed\xda\x0c\xed", NoLog("a bbolt database, such as etcd's db or a snapshot of it (etcdutl snapshot status FILE describes it)")},
-	// After its length, the first record has the type of a checksum.
+	// A WAL file begins with an 8-byte length, followed by a checksum record.
 	{"WAL", 8, "\x08\x04\x10", NoLog("an etcd WAL file, which holds etcd's data (etcd-dump-logs DATA-DIR prints it)")},
 }
 
 // HeadBytes is how much of a file MayBeLog needs.
 const HeadBytes = 4 << 10
 
-// fileTypeOf returns the form of a file that begins with head, or nil.
+// fileTypeOf returns the type of a file that begins with head, or nil.
 func fileTypeOf(head []byte) *fileType {
 	for i, f := range fileTypes {
 		if len(head) > f.offset && bytes.HasPrefix(head[f.offset:], []byte(f.magic)) {
@@ -56,9 +56,9 @@ func fileTypeOf(head []byte) *fileType {
 	return nil
 }
 
-// MayBeLog reports whether a file that begins with head is text, or of a form that Walk reads or names. Other
-// files have control characters near their beginning. A log may start with NUL bytes: logrotate leaves them when it
-// truncates a file that is in use.
+// MayBeLog reports whether a file that begins with head is text, or has a type that Walk recognises. Control characters
+// mark a file as binary, except for NUL bytes: logrotate leaves those at the start of a log when it truncates a file
+// that is in use.
 func MayBeLog(head []byte) bool {
 	if fileTypeOf(head) != nil || bytes.HasPrefix(head, []byte("\xff\xfe")) || bytes.HasPrefix(head, []byte("\xfe\xff")) {
 		return true

@@ -41,8 +41,8 @@ func cutField(b []byte) (name, value, rest []byte, ok bool) {
 	return name, bytes.TrimRight(b[:n], " "), b[n:], true
 }
 
-// cutTruncatedField returns the field that b begins with, if b ends within its string or object. A string is completed with an
-// ellipsis, so that nobody takes the start of a number for the whole.
+// cutTruncatedField returns the first field of b if its value is a string or an object that was cut off. It closes such
+// a string with an ellipsis, so that a truncated number in it is not mistaken for a complete one.
 func cutTruncatedField(b []byte) (name, value []byte) {
 	b = bytes.TrimLeft(b, " \t{,")
 	if len(b) == 0 || b[0] != '"' {

@@ -31,7 +31,7 @@ func (rec *Record) BelowWarning() bool {
 	return rec.Level == 'I' || rec.Level == 'N' || rec.Level == 'D' || rec.Level == 'T'
 }
 
-// Fatal reports whether a record says that its process ends with an error.
+// Fatal reports whether a record announces a panic or a fatal error.
 func (rec *Record) Fatal() bool {
 	return rec.Level == 'P' || rec.Level == 'F' || rec.Level == 'C' || isCrash(rec.Message)
 }

@@ -13,9 +13,10 @@ const (
 	// if logrotate truncates a file that is in use, the first line begins with as many zero bytes as the
 	// file had.
 	skippedBytesMax = 1 << 30
-	// heldBytesMax limits what has to be in memory as a whole: a log that is out of order, or a zip archive that is not a file.
+	// heldBytesMax limits input that must be held in memory: a log that needs reordering, or a zip archive that is not
+	// seekable.
 	heldBytesMax = 256 << 20
-	membersMax   = 100_000 // of an archive, including those that are not logs
+	membersMax   = 100_000 // files in an archive, including those that are not logs
 	nestingMax   = 3       // archives in archives
 )
 

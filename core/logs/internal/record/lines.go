@@ -12,7 +12,7 @@ type item struct {
 	number int       // what a report cites: the line in the file, from 1
 	text   []byte    // what the program wrote; an entry may have several lines
 	writer []byte    // the pod or host, if an export names it
-	at     timestamp // the time that an export gives
+	at     timestamp // the entry's time in an export; zero for a plain line
 }
 
 // splitter cuts the text of a file into items, in the order of the file.
@@ -21,14 +21,14 @@ type splitter struct {
 	err   error
 	lines int // the number of complete lines read so far
 	last  int // the number of the last item
-	// countsEntries is true if several entries share a line. Each of them gets the next number then.
+	// countsEntries is true if several entries share a line. Items are then numbered consecutively.
 	countsEntries bool
 
 	text     []byte
 	document document
 	table    *table // nil unless the file is CSV
 	entry    entry
-	probeTo  int // up to this line, a header or a document without line breaks may begin
+	probeTo  int // the last line in which to look for a CSV header or a single-line JSON export
 }
 
 // titleLinesMax is how many lines may come before an export, such as the command that printed it.
@@ -57,7 +57,7 @@ func (s *splitter) next(it *item) bool {
 	return false
 }
 
-// read reads on, and reports whether it has found an item.
+// read consumes a line, a CSV row or a part of a JSON document, and reports whether that produced an item.
 func (s *splitter) read(it *item) bool {
 	if s.document.isOpen() || s.table == nil && s.atDocument() {
 		return s.readDocument(it)
@@ -115,8 +115,8 @@ func isExportTitle(text []byte) bool {
 	return hasAnyPrefix(text, "Common labels: ", "Line limit: ", "Total bytes processed: ", "sep=")
 }
 
-// Lines calls yield with each line of a log and the number by which a report cites it, until yield returns
-// false. Of an export, it yields the message of each entry. The text is valid until yield returns.
+// Lines calls yield with each line of a log and the number by which a report cites it, until yield returns false. For
+// an export, it yields the message of each entry. The text is valid until yield returns.
 func Lines(from io.Reader, yield func(number int, text []byte) bool) {
 	s := newSplitter(from)
 	for it := (item{}); s.next(&it) && yield(it.number, it.text); {

@@ -16,8 +16,8 @@ const (
 	formatConsole         // 2026-03-02T10:00:00.000Z info etcdserver/server.go:1 ... {...}: etcd with --log-format console
 	formatCaller          // etcdserver/server.go:1 ...: the same without its time, and perhaps without its level
 	formatCapnslog        // 2018-03-14 09:26:51.402118 I | raft: ...: etcd 2 to 3.4
-	formatGoLog           // 2015/06/26 09:43:52 etcdserver: ...: etcd 2.0 and 2.1, or a later text log without its headers
-	formatAncient         // [etcd] Jun 24 09:30:52.286 INFO | ...: etcd 0.4, whose messages nothing here knows
+	formatGoLog           // 2015/06/26 09:43:52 etcdserver: ...: etcd 2.0 and 2.1, or later text with the header removed
+	formatAncient         // [etcd] Jun 24 09:30:52.286 INFO | ...: etcd 0.4, whose messages are not supported
 	formatRaft            // raft2026/12/18 16:06:53 INFO: ...: the raft library's lines in etcd 3.4
 	formatProgram         // a header of another program that uses the raft library; see parseProgramHeader
 	formatBare            // a message without a header, after a prefix from the journal or another tool
@@ -51,7 +51,8 @@ func locate(line []byte) (format, int) {
 		return formatBare, len(line) - len(message)
 	}
 	name, message, is := bytes.Cut(line, []byte(": "))
-	isSlowRequest := string(name) == "etcdserver" && ContainsAny(message, " took too long ") // No error of a client says that.
+	// Clients' errors also begin with "etcdserver: ", but only the server logs slow requests.
+	isSlowRequest := string(name) == "etcdserver" && ContainsAny(message, " took too long ")
 	if is && isTextLogPackage(name) || isSlowRequest {
 		return formatGoLog, 0
 	}
@@ -76,16 +77,17 @@ func hasAnyPrefix(b []byte, prefixes ...string) bool {
 	return slices.ContainsFunc(prefixes, func(prefix string) bool { return hasPrefix(b, prefix) })
 }
 
-// ContainsAny reports whether a text has one of some phrases.
+// ContainsAny reports whether b contains any of the phrases.
 func ContainsAny(b []byte, phrases ...string) bool {
 	return slices.ContainsFunc(phrases, func(phrase string) bool { return bytes.Contains(b, []byte(phrase)) })
 }
 
-// oldPackages begin messages of etcd 2.0, but are too common to count without its header.
+// oldPackages are package names that begin messages of etcd 2.0. They are such common words that they identify a record
+// only after a timestamp.
 var oldPackages = []string{"etcd:", "raft:", "raft.node:", "wal:", "snap:", "discovery:", "etcdserver:"}
 
-// isTextLogPackage reports whether a name is that of one of etcd's packages, which its text logs put before each message. It leaves
-// out "etcdserver", with which the errors that clients print begin too.
+// isTextLogPackage reports whether name is one of the package names that etcd's text logs put before each message. It
+// excludes "etcdserver", because the errors that clients print begin with that too.
 func isTextLogPackage(name []byte) bool {
 	switch string(name) {
 	case "etcdmain", "rafthttp", "etcdhttp", "embed", "mvcc/backend", "pkg/flags", "pkg/netutil", "pkg/osutil", "pkg/fileutil":
@@ -94,7 +96,7 @@ func isTextLogPackage(name []byte) bool {
 	return hasPrefix(name, "etcdserver/") && !ContainsAny(name, " ")
 }
 
-// formatAt returns the format of the record that b begins with. first says that b is a whole line.
+// formatAt returns the format of the record that b begins with.
 func formatAt(b []byte, atLineStart bool) format {
 	switch b[0] {
 	case '{':
@@ -136,8 +138,8 @@ func formatAt(b []byte, atLineStart bool) format {
 	return formatNone
 }
 
-// isJSONRecord reports whether b begins with a JSON object that is a record or may contain one. The first key decides if it is a
-// usual one, because the rest of the object may be on later lines.
+// isJSONRecord reports whether b begins with a JSON object that is a record or may contain one. A typical first key is
+// enough, because the rest of the object may be on later lines.
 func isJSONRecord(b []byte, atLineStart bool) bool {
 	b = bytes.TrimLeft(b[1:], " ")
 	if len(b) < 3 || b[0] != '"' {
@@ -204,8 +206,8 @@ func cutConsoleHeader(b []byte) (level byte, caller, rest []byte) {
 	return 0, nil, nil
 }
 
-// cutCallerHeader parses what is left of the console format's header in a shortened line: perhaps the level, and one of etcd's
-// callers. The caller is nil if there is none, or if no message follows, as in a stack trace.
+// cutCallerHeader parses a console header from which the time was removed: an optional level, and a caller in etcd's
+// source. caller is nil if there is none, or if no message follows it, as in a stack trace.
 func cutCallerHeader(b []byte) (level byte, caller, rest []byte) {
 	caller, rest = cutWord(b)
 	if level = parseLevel(caller); level != 0 {

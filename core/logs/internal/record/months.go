@@ -44,7 +44,7 @@ func parseSyslogTime(b []byte) (at timestamp, n int) {
 	if len(b) < len("Jan 2 15:04:05") {
 		return timestamp{}, 0
 	}
-	if b[0] == ' ' && b[1] >= '1' && b[1] <= '9' { // The number of a month is padded.
+	if b[0] == ' ' && b[1] >= '1' && b[1] <= '9' { // A numeric month, as in Chinese, is padded with a space.
 		n++
 	}
 	end := bytes.IndexByte(b[n:n+monthBytesMax+1], ' ')

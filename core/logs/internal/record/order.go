@@ -7,9 +7,9 @@ import (
 	"sort"
 )
 
-// orderedLines yields the lines of a file in the order in which they were written. It looks at the beginning of the file.
-// Most files are in order, and pass through. The others are held in memory: exports, whose entries may come in
-// any order, and logs with the newest line first.
+// orderedLines yields the lines of a file in the order in which they were logged. Most files are already in order, and
+// are streamed. The others are read into memory and reordered: exports, whose entries may be in any order, and logs
+// with the newest line first.
 type orderedLines struct {
 	from  *splitter
 	held  []item
@@ -23,7 +23,7 @@ type orderedLines struct {
 }
 
 const (
-	// The order is decided after so many steps in time, lines or bytes.
+	// These limit the sample that decideOrder reads. A step is a change of the timestamp between two lines.
 	sampleSteps = 100
 	sampleLines = 5000
 	sampleBytes = 4 << 20
@@ -32,7 +32,8 @@ const (
 	itemBytes  = 80 // what holding an item costs, besides its text
 )
 
-// appendLine appends the next line to b. The time and writer of an entry come first, as kubectl would write them.
+// appendLine appends the next line to b. count is the number of lines returned so far. The writer and the time of an
+// export's entry are put into a prefix in kubectl's format, where parsePrefix finds them later.
 func (q *orderedLines) appendLine(b []byte, count int) ([]byte, bool) {
 	it := &q.current
 	if q.rest == nil {
@@ -99,8 +100,9 @@ func (q *orderedLines) hold() bool {
 	return true
 }
 
-// decideOrder decides on the order, and if it must change, reads the whole file. Logs that were joined go back in time
-// once for each log, and one with the newest line first does so at almost every line.
+// decideOrder samples the beginning of the file and, if it is an export or is out of order, reads and reorders the
+// whole file. Backward steps in time must be frequent to count: concatenated logs step back once per log, whereas a
+// reversed log steps back at almost every line.
 func (q *orderedLines) decideOrder() {
 	q.probe = &Reader{writers: map[string]string{}}
 	last := map[string]timestamp{}
@@ -147,7 +149,7 @@ func (q *orderedLines) holdRest() {
 	}
 }
 
-// openEnvelopes turns the held lines of a log shipper into entries.
+// openEnvelopes replaces each held envelope with the line, time and writer inside it.
 func (q *orderedLines) openEnvelopes() {
 	var e entry
 	for i := range q.held {
@@ -160,7 +162,8 @@ func (q *orderedLines) openEnvelopes() {
 	}
 }
 
-// ownTime returns the time, in UTC, and the writer that an item's text has if it is a record.
+// ownTime parses an item's text, and returns the record's time in UTC and its writer. Both are zero if there is no
+// record.
 func (q *orderedLines) ownTime(it *item) (timestamp, string) {
 	l := line{text: it.text}
 	if l.format, l.start = locate(l.text); l.format == formatNone {
@@ -171,8 +174,8 @@ func (q *orderedLines) ownTime(it *item) (timestamp, string) {
 	return timestamp{at: rec.At - rec.Zone, coarse: rec.Coarse}, rec.Writer
 }
 
-// sortEntries sorts an export by its times. These are often whole milliseconds, so among equal ones the records' own
-// times decide, or else the direction of the export.
+// sortEntries sorts the held entries by the export's timestamps. These often have only millisecond precision, so ties
+// are broken by the records' own timestamps or, failing that, by whether the export runs forwards or backwards.
 func (q *orderedLines) sortEntries() {
 	type key struct {
 		at    Time
@@ -214,8 +217,9 @@ func (q *orderedLines) sortEntries() {
 	q.held = sorted
 }
 
-// reverse puts the oldest line first. tac and journalctl turn round every line, but a log viewer keeps a record
-// together with its stack trace, and a chat wraps the lines after they were reversed.
+// reverse puts the oldest line first. tac and journalctl reverse every line, but a stack trace from a log viewer, or a
+// line that a chat has wrapped, still reads from top to bottom. Such groups of lines are reversed twice, to keep their
+// order.
 func (q *orderedLines) reverse() {
 	for from, to := 0, 1; from < len(q.held); from, to = to, to+1 {
 		for to < len(q.held) && !hasTime(q.held[to].text) {
@@ -236,7 +240,8 @@ func hasTime(text []byte) bool {
 	return f != formatNone
 }
 
-// isInWrittenOrder reports whether the lines after a record continue it. A stack trace ends with a file and a line number.
+// isInWrittenOrder reports whether the lines after the record group[0] continue it from top to bottom. They do if the
+// record is incomplete, or if they are a stack trace that ends, as Go's do, with a file and a line number.
 func isInWrittenOrder(group []item) bool {
 	l := line{text: group[0].text}
 	if l.format, l.start = locate(l.text); l.isIncomplete() {

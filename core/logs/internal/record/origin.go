@@ -8,8 +8,8 @@ import (
 // etcdMarkers are field names and addresses that identify a line as one of etcd's.
 var etcdMarkers = []string{"local-member-id", "go.etcd.io/", "etcd-endpoints://", "etcdserver/", "etcdmain/", "etcdhttp/", "rafthttp/", "v3rpc/"}
 
-// etcdCallers has the folders of etcd's source files that log. It has single files where other programs have a folder of the same
-// name.
+// etcdCallers is the set of etcd's source directories that can appear in a record's caller. Where other programs have a
+// directory of the same name, it lists individual files instead.
 var etcdCallers = func() map[string]bool {
 	all := map[string]bool{}
 	const names = `
@@ -31,7 +31,8 @@ var etcdCallers = func() map[string]bool {
 	return all
 }()
 
-// FromEtcd reports whether a record shows that etcd or another Program wrote it, and not an unrelated one with the same log format.
+// FromEtcd reports whether a record was evidently written by etcd or another known Program, and not by an unrelated
+// program that uses the same log format.
 func (rec *Record) FromEtcd() bool {
 	if rec.Foreign {
 		return false
@@ -49,7 +50,7 @@ func (rec *Record) FromEtcd() bool {
 	return (rec.Level != 0 || rec.JSON) && (ContainsAny(rec.text, etcdMarkers...) || namesEtcdSource(rec.text) || looksLikeRaft(rec.Message))
 }
 
-// namesEtcdSource reports whether a word of a line is a place in etcd's source, such as "wal/wal.go:805".
+// namesEtcdSource reports whether a line mentions a position in etcd's source, such as "wal/wal.go:805".
 func namesEtcdSource(text []byte) bool {
 	end := bytes.Index(text, []byte(".go:"))
 	return end > 0 && isEtcdCaller(text[bytes.LastIndexAny(text[:end], " \t\"[=")+1:])
@@ -99,8 +100,8 @@ func cutKlogHeader(b []byte) (level byte, rest []byte) {
 	return 0, b
 }
 
-// keepIfAboutEtcd marks the record of another component's line as foreign. It returns false for such a line unless it passes on an
-// error of etcd. text is the line without its prefix.
+// keepIfAboutEtcd reports whether to keep a record. If another component wrote it, the record is marked as Foreign, and
+// is kept only if it reports a problem with etcd. text is the line without its prefix.
 func (r *Reader) keepIfAboutEtcd(rec *Record, text []byte) bool {
 	if r.isDgraph || !isOtherComponent(text) || looksLikeRaft(rec.Message) {
 		return true

@@ -76,7 +76,8 @@ func (r *Reader) parse(l *line) {
 	rec.Writer = r.intern(outer.writer)
 }
 
-// parseBare parses a message without a header of etcd. program is the one that wrote it, if a log shipper has noted that.
+// parseBare parses a message that lacks etcd's header. before is its prefix, and program is the name of the program
+// that wrote it, if an envelope gave one.
 func (r *Reader) parseBare(before, body, program []byte) {
 	rec := &r.Record
 	if rec.Level, _ = findLevel(before); rec.Level != 0 {
@@ -115,8 +116,8 @@ func consoleFieldsStart(b []byte) int {
 	return bytes.Index(b, []byte(` {"`))
 }
 
-// parseJSON parses a JSON record and returns its time. If the object is a log shipper's, it notes the shipper's data in outer and
-// returns the line inside.
+// parseJSON parses a JSON record and returns its time. If the object is an envelope, it stores the metadata in outer
+// and returns the line inside.
 func (rec *Record) parseJSON(b []byte, outer *envelope) (at timestamp, inner []byte) {
 	rec.JSON, rec.object = true, b
 	for rest := b; ; { // This is the order in which etcd writes the fields.
@@ -172,7 +173,7 @@ func parseJSONTime(value []byte) timestamp {
 	return timestamp{at: Time(number), zoned: true}
 }
 
-// zoneStep is the unit of all offsets of time zones.
+// Every time zone's offset is a multiple of zoneStep.
 const zoneStep = 15 * Minute
 
 func roundToZone(t Time) Time { return (t+zoneStep/2+100*Day)/zoneStep*zoneStep - 100*Day }
@@ -181,7 +182,7 @@ func roundToZone(t Time) Time { return (t+zoneStep/2+100*Day)/zoneStep*zoneStep 
 type prefixClock struct {
 	known bool
 	ahead Time // how far a prefix's time is ahead of its record's
-	zone  Time // of the records
+	zone  Time // the records' offset from UTC
 }
 
 // setTime sets a record's time from its own timestamp or, without one, from the prefix's (outer). If only

@@ -6,14 +6,15 @@ import (
 	"unicode/utf8"
 )
 
-// paste is the state for undoing what chats, terminals and web pages do to lines: they break, glue, quote and escape them.
+// paste holds the state for repairing pasted logs. Chats, terminals and web pages break a record into several lines,
+// glue several records into one line, and add quoting and escapes.
 type paste struct {
-	glued        []byte // the rest of a line that has several records
+	glued        []byte // the unread rest of a line that contains several records
 	buffer       []byte // holds glued
 	number       int    // the number of that line
 	joined       []joinedLine
-	maxWidths    [2]int // the longest part of a broken record, as written and without its escapes
-	lastWidth    int    // the length of the last such part
+	maxWidths    [2]int // the length of the longest part of any broken record, before and after unescaping
+	lastWidth    int    // the length of the most recent part
 	wrapsAtWords bool   // the file's lines are broken between words
 	scratch      []byte
 }
@@ -21,8 +22,8 @@ type paste struct {
 // joinedLine is the position of a line within the text of a broken record.
 type joinedLine struct{ number, from, to int }
 
-// findRecord reads lines into l until one contains a record. It attaches the lines in between to open,
-// which is the previous record or nil.
+// findRecord reads lines into l until one contains a record. prev is the previous record, or nil. The lines in between
+// are joined to prev while it is incomplete, and are otherwise added to prev.more and reported as stray.
 func (r *Reader) findRecord(l, prev *line) bool {
 	l.format = formatNone
 	r.paste.joined = r.paste.joined[:0]
@@ -61,7 +62,8 @@ func isJournalLine(text []byte) bool {
 	return len(program) > 0
 }
 
-// nextLine reads the next line into l and locates its record. It returns records whose newlines were lost one by one.
+// nextLine reads the next line into l and locates its record. If several records are glued into one line, each call
+// returns one of them.
 func (r *Reader) nextLine(l *line) bool {
 	p := &r.paste
 	if len(p.glued) > 0 {
@@ -82,7 +84,7 @@ func (r *Reader) nextLine(l *line) bool {
 	l.text, l.wrappedBy = unwrap(withoutQuoting(text))
 	l.format, l.start = locate(l.text)
 	if l.format != formatJSON && isEscaped(l.text) {
-		// A broken record stays escaped until it is complete, because a break may be within an escape.
+		// Don't unescape a broken record until it is complete, because a line break may split an escape sequence.
 		p.scratch = unescape(append(p.scratch[:0], l.text...))
 		if f, start := locate(p.scratch); f != formatNone {
 			whole := line{text: p.scratch, format: f, start: start}
@@ -101,7 +103,8 @@ func (r *Reader) nextLine(l *line) bool {
 	return true
 }
 
-// looksLikeRestOf reports whether a line continues a broken record, and only looks like a new one.
+// looksLikeRestOf reports whether l, although it was recognised as a record, is probably the continuation of the broken
+// record prev.
 func (l *line) looksLikeRestOf(prev *line) bool {
 	isBare := l.format == formatBare && !isJournalLine(l.text)
 	// The line may have been broken off just before a JSON object within the record.
@@ -109,7 +112,7 @@ func (l *line) looksLikeRestOf(prev *line) bool {
 	return isBare || l.format == formatJSONTail || isFieldValue
 }
 
-// withoutQuoting removes the marks of Markdown and e-mail around a line.
+// withoutQuoting removes Markdown and email quoting (">" and backquotes) from a line.
 func withoutQuoting(text []byte) []byte {
 	rest := text
 	for hasPrefix(rest, ">") || hasPrefix(rest, "&gt; ") {
@@ -143,7 +146,7 @@ func recordEnd(text []byte, f format, start int) int {
 		}
 		return start + jsonEnd(body, f)
 	}
-	// The next record begins like this one: with the journal's month, or with the year.
+	// Search for a second record that begins like the first: with the same month in the journal, or else the same year.
 	key := bytes.TrimPrefix(body, []byte("raft"))
 	if isJournalLine(text) {
 		key = text
@@ -215,7 +218,7 @@ func (l *line) isIncomplete() bool {
 	return l.format != formatJSON || valueEnd(text[min(l.start, len(text)):]) == 0
 }
 
-// finishRecord completes a record when the next one has been found.
+// finishRecord repairs a record once all its lines have been read: it restores lost spaces and removes escapes.
 func (r *Reader) finishRecord(l *line) {
 	p := &r.paste
 	if len(p.joined) > 0 && l.isIncomplete() { // The record was truncated, so the following lines may not be part of it.
@@ -242,8 +245,9 @@ func (r *Reader) finishRecord(l *line) {
 	}
 }
 
-// restoreSpaces puts back the spaces that were lost where a record was broken between words. Such a part is shorter than the
-// widest one, whereas a terminal breaks all lines at the same width.
+// restoreSpaces puts back the spaces that were lost where a record was wrapped between words. It recognises word
+// wrapping by parts that are shorter than the longest part. A terminal, by contrast, breaks every line at the same
+// column and loses no spaces.
 func (p *paste) restoreSpaces(l *line) {
 	measure := func(part []byte) [2]int {
 		n := utf8.RuneCount(part)
@@ -252,7 +256,7 @@ func (p *paste) restoreSpaces(l *line) {
 	}
 	from := 0
 	for _, next := range p.joined {
-		if from > 0 || l.start == 0 { // A prefix may have been added after the break.
+		if from > 0 || l.start == 0 { // Don't measure a prefix, which may have been added after wrapping.
 			n := measure(l.text[from:next.from])
 			p.maxWidths = [2]int{max(p.maxWidths[0], n[0]), max(p.maxWidths[1], n[1])}
 		}
@@ -281,7 +285,7 @@ func (p *paste) restoreSpaces(l *line) {
 	}
 }
 
-// escapes are the ways in which web pages, word processors and programs write characters.
+// escapes pairs HTML escapes and typographic characters with the plain text that they replaced.
 var escapes = [...][2]string{
 	{"&amp;", "&"}, {"&quot;", `"`}, {"&#34;", `"`}, {"&#034;", `"`}, {"&#x22;", `"`}, {"&gt;", ">"}, {"&lt;", "<"}, {"&#39;", "'"}, {"&#039;", "'"},
 	{"&#x27;", "'"}, {"&#x2F;", "/"}, {"&nbsp;", " "}, {"<br>", ""}, {"<br/>", ""}, {"<br />", ""},

@@ -2,8 +2,8 @@ package record
 
 import "bytes"
 
-// prefixWordsMax is the maximum number of words, such as host or pod names, before a message in an unknown
-// format. After more words, text that looks like a record is probably part of a sentence.
+// prefixWordsMax is the maximum number of words, such as host or pod names, before a message in an unknown format. Text
+// that looks like a record but comes later in the line is probably quoted in a sentence.
 const prefixWordsMax = 3
 
 // prefixEnd returns the length of the timestamps and labels that log viewers put before a bare message.
@@ -63,7 +63,7 @@ func isWriterName(word []byte) bool {
 	switch string(word) {
 	case "stdout", "stderr", "F", "P", "|", ">", "-", "INFO", "WARN", "ERROR", "UTC", "CET", "CEST":
 		return false
-	case "etcd:", "dockerd:", "k3s:", "panic:": // syslog's tags without a host before them, and Go's own
+	case "etcd:", "dockerd:", "k3s:", "panic:": // syslog tags with no host before them, and a Go panic
 		return false
 	case "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun":
 		return false

@@ -11,12 +11,12 @@ const (
 	Swarm
 	Fabric
 	Dgraph
-	OldDgraph // before it used glog; one process could be in several raft groups
+	OldDgraph // Dgraph before it used glog, when one process could be in several raft groups
 	Cockroach
 	OtherProgram
 )
 
-// HasOwnServer reports whether a program shares only the raft library with etcd.
+// HasOwnServer reports whether a program uses only the raft library, and does not embed etcd's server.
 func (p Program) HasOwnServer() bool { return p != Etcd && p != PD }
 
 // HasNumberedMembers reports whether a program's ids are unique only within a raft group.
@@ -41,7 +41,8 @@ func IDLength(b []byte) (n int) {
 	return n
 }
 
-// hasSmallID reports whether a message of raft names its writer by a small number. etcd's ids are hashes.
+// hasSmallID reports whether a raft message has a node id of fewer than four digits. Such a message is not from etcd,
+// whose ids are hashes.
 func hasSmallID(message []byte) bool {
 	id := message
 	if hasPrefix(id, "raft.node: ") || hasPrefix(id, "newRaft ") {
@@ -91,7 +92,7 @@ func withoutRedactionMarks(b []byte) []byte {
 	return bytes.ReplaceAll(bytes.ReplaceAll(b, []byte("‹"), nil), []byte("›"), nil)
 }
 
-// detectProgram notes if the fields of a JSON record show that another program wrote it.
+// detectProgram sets rec.Program if the fields of a JSON record show that a program other than etcd wrote it.
 func (rec *Record) detectProgram(outer *envelope) {
 	for name, value := range rec.Fields.All {
 		switch string(name) {

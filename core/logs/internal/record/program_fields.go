@@ -2,7 +2,8 @@ package record
 
 import "bytes"
 
-// cutValue splits a value, which may be quoted, from a text. It ends before one of the bytes in ends. It keeps its quotes.
+// cutValue splits off the value that b begins with. A quoted value keeps its quotes, and an unquoted value ends before
+// the first byte that is in ends.
 func cutValue(b []byte, ends string) (value, rest []byte) {
 	n := bytes.IndexAny(b, ends)
 	if hasPrefix(b, `"`) {

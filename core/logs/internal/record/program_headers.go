@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// header is what another program writes before a message.
+// header is the parsed header of a record from a program other than etcd.
 type header struct {
 	program Program
 	at      timestamp
@@ -81,8 +81,8 @@ func parseLogrusHeader(b []byte) header {
 	return header{program: Swarm, at: at, level: parseLevel(level), rest: rest}
 }
 
-// parseFabricHeader parses what follows the time in Fabric's "UTC 0021 INFO [orderer.consensus.etcdraft] run -> ". Older releases
-// put the level and the number after the arrow.
+// parseFabricHeader parses what follows the time in Fabric's "UTC 0021 INFO [orderer.consensus.etcdraft] run -> ".
+// Older releases put the level and the sequence number after the arrow.
 func parseFabricHeader(at timestamp, b []byte) header {
 	arrow := bytes.Index(b[:min(len(b), 160)], []byte(" -> "))
 	if arrow < 0 || !ContainsAny(b[:arrow], "[orderer.") {
@@ -120,7 +120,7 @@ func parseGoLogHeader(at timestamp, b []byte) header {
 		if n := len(h.rest); n > 1 && h.rest[0] == '[' && h.rest[n-1] == ']' {
 			h.rest = h.rest[1 : n-1]
 		}
-		if string(caller[:bytes.IndexByte(caller, ':')]) == "log.go" { // PD passes etcd's messages on from here.
+		if string(caller[:bytes.IndexByte(caller, ':')]) == "log.go" { // PD logs etcd's messages from this file.
 			return h
 		}
 	}
@@ -130,8 +130,8 @@ func parseGoLogHeader(at timestamp, b []byte) header {
 	return h
 }
 
-// parseGlogHeader parses Dgraph's "I0304 09:15:00.000000      17 log.go:34] ". Kubernetes has the same header, so the line must also
-// be raft's or show Dgraph. The group is the id of the process.
+// parseGlogHeader parses Dgraph's "I0304 09:15:00.000000      17 log.go:34] ". Kubernetes has the same header, so the
+// message must also be recognisable as raft's or Dgraph's. The process id serves as the group.
 func parseGlogHeader(b []byte) header {
 	level, rest := cutKlogHeader(b)
 	if level == 0 {
@@ -151,8 +151,9 @@ func parseGlogHeader(b []byte) header {
 	return h
 }
 
-// parseCockroachHeader parses "I250304 09:15:00.000000 83 raft/raft.go:700 ⋮ [n1,s1,r5/2:/Table/1] 42  ". The format crdb-v1 may lack
-// the mark and the counter. The group is the range, and the writer the node.
+// parseCockroachHeader parses "I250304 09:15:00.000000 83 raft/raft.go:700 ⋮ [n1,s1,r5/2:/Table/1] 42  ". In the
+// crdb-v1 format, the "⋮" and the counter (42) may be missing. The range (r5) is the group, and the node (n1) is the
+// writer.
 func parseCockroachHeader(b []byte) header {
 	date, isDate := parseDigits(b[1:], 6)
 	if !isDate || !hasPrefix(b[7:], " ") {

@@ -13,7 +13,7 @@ type Record struct {
 	Writer string // the host, pod or container named in the line's prefix; empty if unknown
 
 	Program Program
-	Group   []byte // tells the raft groups of a log apart: a channel, a range or a process; see parseProgramHeader
+	Group   []byte // identifies the raft group: a Fabric channel, a CockroachDB range or a Dgraph process
 
 	Level   byte   // the first letter of the log level: D, I, N, W, E, C, P or F; 0 if unknown
 	Message []byte // the message, without the package name that text logs put before it
@@ -22,16 +22,16 @@ type Record struct {
 	// More is the text of the following lines that are not records. It may be the rest of a message
 	// that a chat or a terminal has wrapped.
 	More []byte
-	// Stray is true for a line in no known format. Only its prefix can give it a time and a writer.
+	// Stray is true for a line in no known format. Its time and writer, if any, come from its prefix.
 	Stray bool
-	// Foreign is true for a line of another component in the same log, such as the API server in k3s. It counts only if its
-	// message is a known one.
+	// Foreign is true for a line of another component in the same log, such as the API server in k3s. Such a line is
+	// ignored unless its message is a known one.
 	Foreign bool
 
 	text       []byte       // the whole line
 	object     []byte       // the whole JSON object, if there is one
 	caller     []byte       // the source file and line that logged the record
-	wrappedBy  Distribution // the one that the text around the record shows
+	wrappedBy  Distribution // the distribution whose wrapper was removed; see unwrap
 	etcdFormat bool         // the record's format or prefix shows that etcd wrote it
 }
 
@@ -58,13 +58,13 @@ type Reader struct {
 	next    *line // the following record, which has been read ahead
 	writers map[string]string
 
-	lastEnding  int // the index of the one that got the last line
+	lastEnding  int // the index in Endings that was updated last
 	strayRecord Record
 	paste       paste
 	prefixClock prefixClock
-	fields      []byte // the fields of a record in another syntax, as JSON
-	isDgraph    bool   // the file is a log of Dgraph, so lines with the header of Kubernetes are not foreign
-	hostProgram []byte // the last program that a log shipper named for a record of etcd
+	fields      []byte // the current record's fields converted to JSON, if they had another syntax
+	isDgraph    bool   // the file is Dgraph's, so a klog header does not indicate a Kubernetes component
+	hostProgram []byte // the program that runs etcd, according to the latest envelope that named one
 }
 
 // line holds the text of an input line, and the format and offset of the record in it.
@@ -75,10 +75,11 @@ type line struct {
 	start  int
 	more   []byte
 
-	wrappedBy Distribution // the one whose wrapper has been taken off the text
+	wrappedBy Distribution // the distribution whose wrapper was removed; see unwrap
 }
 
-// NewReader returns a reader of a log, which may be written in UTF-16, or an export. Walk unpacks files and opens archives.
+// NewReader returns a reader for a log or an export, in UTF-8 or UTF-16. Use Walk first to decompress files and open
+// archives.
 func NewReader(from io.Reader) *Reader {
 	r := &Reader{
 		from:    orderedLines{from: newSplitter(from)},
@@ -107,7 +108,7 @@ func (r *Reader) Next() bool {
 // Err returns the error that stopped Next, or nil if Next reached the end of the file.
 func (r *Reader) Err() error { return r.from.from.failure() }
 
-// Numbering returns the numbers that the lines read so far have in the file.
+// Numbering returns the mapping from Record.Line to the file's line numbers, for the lines read so far.
 func (r *Reader) Numbering() Numbering {
 	n, file := r.from.numbering, r.from.from
 	n.Lines, n.Counted = max(file.lines, file.last), file.countsEntries

@@ -2,7 +2,7 @@ package record
 
 import "bytes"
 
-// Source is the tool that keeps a log, as far as the prefix of a line shows it.
+// Source is the tool that collects a log, as far as a line reveals it.
 type Source uint8
 
 const (

@@ -2,8 +2,8 @@ package record
 
 import "bytes"
 
-// reportStray passes a line without a record to r.Stray, unless it is from another program and not about etcd. open is the
-// previous record, or nil.
+// reportStray passes a stray line to r.Stray, unless it is a tool's own output, or is from another program and not
+// about etcd. prev is the previous record, or nil.
 func (r *Reader) reportStray(number int, text []byte, prev *line) {
 	if r.Stray == nil || len(text) == 0 {
 		return
@@ -38,14 +38,14 @@ func (r *Reader) reportStray(number int, text []byte, prev *line) {
 	}
 	at, writer := parsePrefix(prefix)
 	rec.Writer = r.intern(writer)
-	if at.zoned || r.prefixClock.known { // A local time may be hours away from those of the records.
+	if at.zoned || r.prefixClock.known { // A time in an unknown zone could be hours off, so don't use it.
 		r.setTime(rec, timestamp{}, at)
 	}
 	r.Stray(rec)
 }
 
-// splitStray splits a line without a record. program is empty unless the line is from the journal. open is the previous record, or
-// nil.
+// splitStray removes the prefix from a stray line. program is empty unless the line is from the journal. prev is the
+// previous record, or nil.
 func (r *Reader) splitStray(text []byte, prev *line) (program, message []byte) {
 	if program, message = splitJournalLine(text); len(program) > 0 {
 		return program, message
@@ -57,7 +57,7 @@ func (r *Reader) splitStray(text []byte, prev *line) (program, message []byte) {
 		return nil, text[prev.start:]
 	}
 	rest := text
-	for range prefixWordsMax { // The previous record may be another writer's.
+	for range prefixWordsMax { // Look for a panic after a prefix that differs from prev's.
 		word, after := cutWord(rest)
 		rest = skipBlanks(after)
 		if isCrash(rest) || isCrash(withoutPrefix(rest)) {
@@ -72,7 +72,7 @@ func (r *Reader) splitStray(text []byte, prev *line) (program, message []byte) {
 	return nil, text
 }
 
-// isCrash reports whether a text begins like the last words of a Go program.
+// isCrash reports whether a text begins like a Go panic or a fatal error of the Go runtime.
 func isCrash(text []byte) bool { return hasPrefix(text, "panic: ") || hasPrefix(text, "fatal error: ") }
 
 // withoutPrefix removes what kubectl, containerd and Compose write in front of a line.
@@ -91,8 +91,8 @@ func withoutPrefix(text []byte) []byte {
 	return text
 }
 
-// isStatusLine reports whether systemctl or its pager wrote a line around the log. The lines "Active:" and "Process:" don't count,
-// because they may say that etcd failed.
+// isStatusLine reports whether a line is one that systemctl status or its pager prints around the log. It excludes the
+// lines that may say that etcd failed, such as "Process:" and "Active: failed".
 func isStatusLine(text []byte) bool {
 	word, rest := cutWord(text)
 	switch string(word) {
@@ -108,8 +108,8 @@ func isStatusLine(text []byte) bool {
 	return hasPrefix(word, "└─") || hasPrefix(word, "├─")
 }
 
-// isZapFrame reports whether a line is part of the stack trace that the console format puts below an error. A JSON record has it
-// in a field.
+// isZapFrame reports whether a line is part of the stack trace that zap's console format prints below an error. In the
+// JSON format, the trace is a field of the record instead.
 func isZapFrame(text []byte) bool {
 	word, rest := cutWord(text)
 	if len(rest) > 0 {

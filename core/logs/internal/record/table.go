@@ -2,7 +2,7 @@ package record
 
 import "bytes"
 
-// table describes a file in CSV. Unlike encoding/csv, its reader bounds the memory for a row whose quote is never closed.
+// table parses a CSV file. Unlike encoding/csv, it bounds the memory used for a row whose quote is never closed.
 type table struct {
 	separator byte
 	columns   []entryField
@@ -14,7 +14,8 @@ const (
 	columnNameBytesMax = 200
 )
 
-// parseHeader returns the table whose columns a line names, or nil if none of them is for a message.
+// parseHeader parses a line as a CSV header. It returns nil if the line is not a header or has no column for the
+// message.
 func parseHeader(text []byte) *table {
 	if ContainsAny(text, `":`, "{", "}", "=") { // A JSON record whose start is cut off has commas and quotes too.
 		return nil
@@ -90,7 +91,7 @@ func (s *splitter) readRow(it *item) bool {
 		return true
 	}
 	if last := len(t.columns) - 1; t.columns[last].role == roleMessage && !bytes.HasPrefix(s.text, []byte(`"`)) {
-		// A script may have written the last cell without quotes, although it has separators.
+		// A script may have left the last cell unquoted even though it contains separators.
 		cells := bytes.SplitN(s.text, []byte{t.separator}, last+1)
 		lastCellStart := len(s.text) - len(cells[len(cells)-1])
 		upToLastCell := s.text[:min(len(s.text), lastCellStart+1)]

@@ -5,7 +5,8 @@ import (
 	"errors"
 )
 
-// unwrap takes a line of etcd out of what k0s or the text output of CloudWatch has put around it. It may overwrite the text.
+// unwrap extracts etcd's line from the wrapper that k0s or CloudWatch's text output puts around it. The distribution is
+// K0s for a line from k0s, and PlainEtcd otherwise. It may overwrite text.
 func unwrap(text []byte) ([]byte, Distribution) {
 	if rest, is := bytes.CutPrefix(text, []byte("EVENTS\t")); is { // the time of ingestion, the line, and its time
 		if first, last := bytes.IndexByte(rest, '\t'), bytes.LastIndexByte(rest, '\t'); first < last {
@@ -21,7 +22,7 @@ func unwrap(text []byte) ([]byte, Distribution) {
 	}
 	quoted := text[message+len(" msg="):]
 	inner := unquote(quoted[:stringEnd(quoted)])
-	if f, _ := locate(inner); f == formatNone && !isCrash(inner) { // The supervisor's own lines keep their header.
+	if f, _ := locate(inner); f == formatNone && !isCrash(inner) { // Leave k0s's own messages about etcd as they are.
 		return text, K0s
 	}
 	return append(text[:from], inner...), K0s
