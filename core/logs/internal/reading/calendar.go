@@ -6,11 +6,11 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// calendar is what times without a zone or a year show about daylight saving time and the end of February.
+// calendar collects evidence about daylight saving time and leap days, for timestamps that lack a zone or a year.
 type calendar struct {
 	Changes      []clockChange
-	hours        map[record.Time]bool // the early hours that have a line without a zone
-	hasLeapDay   bool                 // a line without a year is of 29 February
+	hours        map[record.Time]bool // the local hours before 04:00 that contain a line without a zone
+	hasLeapDay   bool                 // a line without a year is dated 29 February
 	SkipsLeapDay bool                 // the logs pass the end of February, and the report assumes that it had 28 days
 }
 
@@ -18,11 +18,11 @@ type calendar struct {
 type clockChange struct {
 	Hour    record.Time // the start of the local hour that was skipped or repeated
 	Back    bool
-	Assumed bool // the lines on both sides are so close to the change that the report corrects the times
+	Assumed bool // the change is taken as real, and times are corrected; see changeSilenceMax
 }
 
-// changeWeeks are the weeks in whose Sunday clocks change, with the local hours that are skipped or repeated: in North America,
-// Europe, Australia and New Zealand.
+// changeWeeks lists when clocks change in North America, Europe, Australia and New Zealand: on the first Sunday on or
+// after firstDay. The skipped or repeated local hour starts between firstHour and lastHour.
 var changeWeeks = []struct {
 	month, firstDay     int
 	back                bool
@@ -34,15 +34,16 @@ var changeWeeks = []struct {
 }
 
 const (
-	// changeSilenceMax is the longest silence around a change of the clocks at which the report assumes one.
+	// changeSilenceMax is the longest gap between the lines around a jump for which a clock change is assumed.
 	changeSilenceMax = 10 * record.Minute
 	changesMax       = 100
 )
 
-// mayChange reports whether clocks skip or repeat an hour somewhere. Without a year, any day may be a Sunday.
+// mayChange reports whether any region in changeWeeks repeats (if back is true) or skips the given hour. If the year is
+// unknown, any day of the right week is accepted.
 func mayChange(hour record.Time, back, noYear bool) bool {
 	_, month, day, clock := hour.Civil()
-	const firstSunday = 3 // of 1970, in days
+	const firstSunday = 3 // days from 1 January 1970 to the first Sunday
 	for _, d := range changeWeeks {
 		inWeek := d.month == int(month) && day >= d.firstDay && day < d.firstDay+7
 		inHours := clock >= d.firstHour*record.Hour && clock <= d.lastHour*record.Hour
@@ -53,7 +54,7 @@ func mayChange(hour record.Time, back, noYear bool) bool {
 	return false
 }
 
-// noteTime remembers the hour of a record that has been added to a stream.
+// noteTime updates hours and hasLeapDay for a record that has just been added to s.
 func (c *calendar) noteTime(s *Stream, rec *record.Record) {
 	if rec.At == 0 || rec.Zoned {
 		return
@@ -67,8 +68,9 @@ func (c *calendar) noteTime(s *Stream, rec *record.Record) {
 	}
 }
 
-// noteJump looks at the step from a stream's last record to the next. If the clock was put back, the stream goes on
-// an hour later than its lines say. If that is in doubt, it returns true: the record must begin a new stream.
+// noteJump checks for a clock change between the stream's last record and rec. If it assumes that the clock was put
+// back, it sets s.setBack, which adds an hour to the stream's later times. If the clock may have been put back but that
+// is uncertain, it returns true, and rec must begin a new stream.
 func (c *calendar) noteJump(s *Stream, rec *record.Record) (breaks bool) {
 	if rec.At == 0 || rec.Zoned || s.Zoned || s.Now == 0 {
 		return false
@@ -98,8 +100,8 @@ func (c *calendar) add(change clockChange) {
 	}
 }
 
-// alignDaylightSaving puts the times after a change of the clocks on the clock from before it. A change that
-// one log shows holds for all logs without a zone, because a quiet member may have no line near it.
+// alignDaylightSaving converts the times after a clock change to the clock from before the change. A change seen in one
+// log is applied to all logs without a zone, because a quiet member may have logged nothing around that time.
 func (r *Logs) alignDaylightSaving() {
 	c := &r.Calendar
 	c.Changes = slices.DeleteFunc(c.Changes, func(change clockChange) bool { return !change.Back && c.hours[change.Hour] })
@@ -114,7 +116,7 @@ func (r *Logs) alignDaylightSaving() {
 	}
 	slices.SortFunc(days, func(a, b clockChange) int { return int((b.Hour - a.Hour) / record.Hour) })
 	c.Changes = days
-	for _, change := range days { // The latest comes first, so that the others still find their hours.
+	for _, change := range days { // Latest first: correcting an earlier change would shift the later ones.
 		if !change.Assumed {
 			continue
 		}
@@ -132,8 +134,9 @@ func (r *Logs) alignDaylightSaving() {
 	}
 }
 
-// chooseRepeatedHour decides for each stream whether its lines of an hour that came twice are of the second one, and if so, sets
-// from to that hour. It takes the one that brings them closer to the change, which is where another log has lines.
+// chooseRepeatedHour decides for each stream whether its facts in a repeated hour were logged before or after the
+// clocks went back. It picks whichever puts them closer to the change, because another log has lines there. If they
+// were logged after it, from[stream], the first time to be corrected, is set to hour.
 func (r *Logs) chooseRepeatedHour(hour record.Time, from []record.Time) {
 	first, last := make([]record.Time, len(from)), make([]record.Time, len(from))
 	for f := range r.Facts {

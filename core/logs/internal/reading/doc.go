@@ -1,8 +1,5 @@
-// Package reading turns log files into facts, and finds out which process wrote each of them, and when. It knows nothing about
-// elections or troubles; package analysis does.
-//
-// Read logs.go first: a file becomes streams (streams.go), and each stream a list of processes (processes.go). Once all files are read,
-// Finish puts their times on one calendar and assigns each line to a member. warnings.go groups the lines without a fact by template.
+// Package reading turns log files into facts, and works out which etcd process logged each fact, and when. It knows
+// nothing about elections or their causes; package analysis does.
 //
 //	var logs reading.Logs
 //	logs.NoteErrors(logs.ReadLogs("etcd-1.log", file)...)
@@ -11,11 +8,26 @@
 //		fmt.Println(f.Kind, logs.ProcessOf(f).Name)
 //	}
 //
+// Start with logs.go. It splits each file into streams (streams.go), and each stream into processes (processes.go).
+// Once all files are read, Finish makes their times comparable and assigns each fact to a member.
+//
+// # Terms
+//
+//   - A record is one parsed log message, and a stray line is a line without a record, such as a line of a Go panic.
+//     Package record finds both.
+//   - A fact is the meaning of a record, such as a vote. A known cause is a row of cause.Rows. Package fact finds both.
+//   - A line's writer is whoever logged it: a host, pod or container in Stream.Writer, and a member where ids are used.
+//   - A stream is a sequence of lines in one file, usually from one member. It is mixed if several members wrote it.
+//   - A process is one run of etcd, from start to exit.
+//   - A template groups warnings that differ only in details such as numbers (warnings.go).
+//
 // # Local times
 //
-// Some lines have a local time without a zone. If a log skips or repeats an hour on a day when North America, Europe, Australia
-// or New Zealand change their clocks, with at most ten minutes of silence around it, the report takes that for daylight saving
-// time and keeps to the old clock. After a longer silence it corrects nothing. It says so in both cases. The journal's short form
-// has no year either, so February has 28 days unless a line or another log shows otherwise. Its month names may be in most
-// European languages, Turkish, Chinese, Japanese or Korean.
+// Some lines have a local time without a zone. Such a log may skip or repeat an hour on a day when North America,
+// Europe, Australia or New Zealand change their clocks. If the gap in the log is otherwise at most ten minutes, the jump
+// is attributed to daylight saving time, and later times are converted to the clock from before the change. If the gap
+// is longer, no times are corrected. The report mentions the jump in both cases.
+//
+// The systemd journal's short format also lacks the year, so February is assumed to have 28 days unless a line or
+// another log shows otherwise. Month names may be in most European languages, Turkish, Chinese, Japanese or Korean.
 package reading

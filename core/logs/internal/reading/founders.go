@@ -7,21 +7,23 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// clusterEvidence is what the processes with one cluster id show.
+// clusterEvidence summarises the logs of all processes that have the same cluster id.
 type clusterEvidence struct {
 	from, to      record.Time
 	writers       map[fact.ID]bool
 	mentioned     map[fact.ID]bool   // the members that its lines name
 	byName        map[string]fact.ID // the writers with known names
 	byFile        map[int]fact.ID
-	rejected      map[fact.ID]bool    // the other clusters with which its members have exchanged requests
-	answeredAs    map[fact.ID]fact.ID // for such a cluster, the member at whose address it has answered
+	rejected      map[fact.ID]bool    // the ids of other clusters, from errors about mismatched cluster ids
+	answeredAs    map[fact.ID]fact.ID // for each such cluster, our member at whose address it answered
 	restored      bool                // one of its members has started from a restored snapshot, and so has not lost its data
-	hasCooperated bool                // one of its members has had a vote or a leader from another
+	hasCooperated bool                // its members have exchanged a vote, or one has learned of a leader other than itself
 }
 
-// setAsideSplitOffs finds the members that lost their data and founded a cluster of their own next to their old one. Such a member
-// may keep its id and may elect itself, but for the old cluster it is away. So only its warnings count, as those of the old member.
+// setAsideSplitOffs finds members that lost their data and bootstrapped a new cluster alongside their old one. Such a
+// member may keep its id and elect itself, but for the old cluster it is absent. So its facts are changed to the kind
+// KnownSign, which leaves only their warnings, and are attributed to its old id. The lines in which it starts are saved
+// in OwnClusterStarts.
 func (r *Logs) setAsideSplitOffs() {
 	clusters, order := r.collectClusterEvidence()
 	if len(order) == 0 {
@@ -64,13 +66,13 @@ func (r *Logs) setAsideSplitOffs() {
 	}
 }
 
-// comparedClustersMax bounds the work of setAsideFounders, which compares each process with each cluster.
+// comparedClustersMax bounds the work of setAsideSplitOffs, which compares each process with each cluster.
 const comparedClustersMax = 20
 
-// hasLost reports whether a process in the cluster own belongs to a member that this cluster has lost, and returns the id that it had
-// here, if that is known. rejects says that the two clusters have turned down each other's requests.
+// hasLost reports whether p, which now runs in the cluster own, is a member that has split off from c. It also returns
+// the member's id in c, if known. rejects says whether the two clusters have rejected each other's requests.
 func (c *clusterEvidence) hasLost(p *Process, file int, own *clusterEvidence, rejects bool) (member fact.ID, is bool) {
-	stillRuns := rejects || c.to > own.from // Otherwise the new cluster has taken the place of this one.
+	stillRuns := rejects || c.to > own.from // If not, the new cluster has replaced c.
 	isAlone := !own.hasCooperated && len(own.writers) == 1
 	if !stillRuns || !isAlone || own.restored || len(c.mentioned) < 2 {
 		return 0, false
@@ -87,8 +89,8 @@ func (c *clusterEvidence) hasLost(p *Process, file int, own *clusterEvidence, re
 	return member, is && c.hasCooperated
 }
 
-// collectClusterEvidence returns what the logs show about each cluster id, and the ids in the order of reading. It returns none
-// if there is nothing to compare, or too much.
+// collectClusterEvidence returns the evidence for each cluster id, and the ids in the order in which they were read. It
+// returns nil if there are fewer than two clusters, or more than comparedClustersMax.
 func (r *Logs) collectClusterEvidence() (clusters map[fact.ID]*clusterEvidence, order []fact.ID) {
 	clusters = map[fact.ID]*clusterEvidence{}
 	for _, s := range r.Streams {

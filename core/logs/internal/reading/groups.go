@@ -9,20 +9,20 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// RaftGroup is a raft group of another program than etcd. Such a program may run many in one process, and number the members of
-// each from 1.
+// RaftGroup is a raft group of a program other than etcd. Such a program may run many groups in one process, and number
+// the members of each group from 1.
 type RaftGroup struct {
 	Program record.Program
-	Name    string // a channel, a range, or "zero" or "alpha"; empty if the lines do not name it
+	Name    string // a Fabric channel, a CockroachDB range, or Dgraph's "zero" or "alpha"; may be empty
 	serial  int    // tells groups without a name apart
 }
 
 // groupStore keeps the raft groups of other programs apart.
 type groupStore struct {
-	terms   []termRange // the groups of an old Dgraph
+	terms   []termRange // the terms seen in each group of record.OldDgraph; see groupByTerm
 	current int         // the index in terms of the last line's group
 	Streams int         // the number of streams that were made for groups
-	Skipped int         // the lines of groups beyond groupStreamsMax
+	Skipped int         // the number of lines ignored because of groupStreamsMax
 	key     []byte
 }
 
@@ -37,8 +37,8 @@ const (
 	MemberNumbersLimit = 1 << memberNumberBits
 )
 
-// streamKey returns the key of a record's stream among those of its file: each group of each writer has its own. If there are too
-// many groups, it clears the record's fact f.
+// streamKey returns the key of a record's stream in writers. There is one stream for each pair of writer and raft
+// group. If there are too many groups, it clears the record's fact f.
 func (g *groupStore) streamKey(rec *record.Record, f *fact.Fact, writers map[string]*Stream) (key, group string) {
 	if rec.Program == record.Etcd {
 		return rec.Writer, ""
@@ -63,8 +63,8 @@ func (g *groupStore) streamKey(rec *record.Record, f *fact.Fact, writers map[str
 	return key, key[len(rec.Writer)+2:]
 }
 
-// groupByTerm returns the group of a line that doesn't name it. A member's term rises one by one, unless it says that it has become
-// a follower, so a line with a distant term is from another group.
+// groupByTerm guesses the raft group of a line from its term, and returns an index into g.terms. A member's term rises
+// in steps of one, except when it becomes a follower, so any other line with a distant term is from another group.
 func (g *groupStore) groupByTerm(f *fact.Fact) int {
 	if f.Term == 0 {
 		return g.current
@@ -86,7 +86,8 @@ func (r *Logs) GroupOf(s *Stream) RaftGroup {
 	switch s.Program {
 	case record.OldDgraph:
 		return RaftGroup{s.Program, "", int(s.group[0])}
-	case record.Dgraph: // The ids of alphas are unique across their groups, so these come apart by themselves.
+	case record.Dgraph:
+		// Alphas have ids that are unique across all their groups, so one RaftGroup is enough for all alphas.
 		name := cmp.Or(s.role, s.Writer, r.Files[s.File].Name[strings.LastIndexByte(r.Files[s.File].Name, '/')+1:])
 		if zero, alpha := strings.Contains(name, "zero"), strings.Contains(name, "alpha"); zero && !alpha {
 			return RaftGroup{s.Program, "zero", 0}
@@ -98,8 +99,8 @@ func (r *Logs) GroupOf(s *Stream) RaftGroup {
 	return RaftGroup{s.Program, s.group, 0}
 }
 
-// qualifyIDs makes the ids of different raft groups differ. It also lets each group's log last as long as its writer's, because a
-// group that has nothing to say has not stopped.
+// qualifyIDs makes member ids unique across raft groups, by putting a group number into their high bits. It also
+// extends each group's last process to the end of its writer's log, because a silent group has not stopped.
 func (r *Logs) qualifyIDs() {
 	if r.Groups.Streams == 0 {
 		return

@@ -6,7 +6,7 @@ import (
 	"glassraft/core/logs/internal/fact"
 )
 
-// Limits for all logs of a reader together, so that they cannot exhaust the memory. Package record has those for one file.
+// Limits for all logs together, so that they cannot exhaust the memory. Package record has the limits for one file.
 const (
 	FilesMax           = 10_000
 	factsMax           = 2_000_000
@@ -21,11 +21,11 @@ func limitError(limit int, noun string) error {
 	return fmt.Errorf("more than %d %s (use fewer logs, or only the hours around the problem)", limit, noun)
 }
 
-// budget tracks a reader's use of these limits.
+// budget tracks how much of each limit has been used.
 type budget struct {
 	facts, bytes, processes int
 	ids                     map[fact.ID]bool
-	termsWithLeader         map[uint64]bool // the set of terms that had a leader
+	termsWithLeader         map[uint64]bool
 }
 
 // spend counts a fact, and returns an error if that exceeds a limit.

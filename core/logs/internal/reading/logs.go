@@ -22,13 +22,13 @@ type Logs struct {
 	Streams    []*Stream
 	Partial    bool    // reading has failed before the end of a log
 	ReadErrors []error // see NoteErrors
-	NoLogs     []error // the errors about files that are something else, such as etcd's database
+	NoLogs     []error // errors for files that are not logs, such as etcd's database
 	Calendar   calendar
 	Warnings   warningStore
 	Groups     groupStore
 	IsFinished bool // see Finish
 
-	OwnClusterStarts map[fact.ID][]*fact.Fact // for each member, the lines in which it started in a cluster of its own
+	OwnClusterStarts map[fact.ID][]*fact.Fact // each member's starts in a cluster of its own; see setAsideSplitOffs
 
 	pages          [][]fact.Fact // all facts, in chunks of factsPerPage
 	unmergedWrites int           // the number of slow writes that were not merged
@@ -39,17 +39,17 @@ type Logs struct {
 // File holds the name and the statistics of a log file.
 type File struct {
 	Name         string
-	Rotation     string // the name that it shares with the other parts of its log; see RotationGroup
+	Rotation     string // the name shared by all files of a rotated log; see RotationGroup
 	Numbering    record.Numbering
 	Endings      []record.Ending
 	ForeignLines int // the number of lines that are not etcd's records
 	Facts        int
 	HasRecords   bool          // the file has a line in the format of a log
-	hasErrors    bool          // a line without a record is a fatal error or shows a known cause, and is not prose
-	hasPanic     bool          // the file has the last words of a Go program
+	hasErrors    bool          // a stray line, other than prose, is a fatal error or shows a known cause
+	hasPanic     bool          // the file contains a Go panic
 	HasWarnings  bool          // the file has a line that is not known to be harmless
 	FromEtcd     bool          // at least one of the file's lines was clearly written by etcd
-	Source       record.Source // the tool that keeps the log
+	Source       record.Source // the tool that collected the log
 	Distribution record.Distribution
 }
 
@@ -80,7 +80,7 @@ func (r *Logs) ReadLogs(name string, from io.Reader) (errs []error) {
 	return errs
 }
 
-// NoteErrors keeps the errors of reading for the report.
+// NoteErrors stores errors from ReadLogs, so that the report can list them.
 func (r *Logs) NoteErrors(errs ...error) {
 	for _, err := range errs {
 		if isNoLog(err) {
@@ -91,8 +91,8 @@ func (r *Logs) NoteErrors(errs ...error) {
 	}
 }
 
-// Finish does the work that needs all logs: it puts their times on one calendar, and finds out who wrote each line and how each
-// process ended.
+// Finish does the work that needs all logs: it makes their times comparable, and works out which member wrote each line
+// and how each process ended.
 func (r *Logs) Finish() {
 	r.alignDaylightSaving()
 	r.alignYears()
@@ -104,7 +104,6 @@ func (r *Logs) Finish() {
 	r.IsFinished = true
 }
 
-// isNoLog reports whether an error says that a file is something else than a log.
 func isNoLog(err error) bool { return errors.As(err, new(record.NoLog)) }
 
 func (r *Logs) readLog(name string, from io.Reader) error {
@@ -173,7 +172,7 @@ func (r *Logs) advanceStream(rec *record.Record, f *fact.Fact, writers map[strin
 		s.role = cmp.Or(rec.DgraphRole(), s.role)
 	}
 	processes := len(s.Processes)
-	if f.Kind.IsSecondary() { // It says nothing about where a process begins.
+	if f.Kind.IsSecondary() { // A secondary fact is no evidence of a process start.
 		s.advance(rec, fact.None)
 	} else {
 		s.advance(rec, f.Kind)
@@ -227,7 +226,7 @@ func (r *Logs) Facts(yield func(*fact.Fact) bool) {
 func (r *Logs) merge(s *Stream, f *fact.Fact) bool {
 	if f.Kind == fact.SlowRequest && f.Text != "" && r.unmergedWrites < unmergedWritesMax {
 		r.unmergedWrites++
-		return false // Keep the key: it may show that a write that failed for its client was applied after all.
+		return false // Keep the etcd key in f.Text: it may prove that a seemingly failed write was applied.
 	}
 	switch f.Kind {
 	case fact.SlowRequest, fact.LateHeartbeat, fact.Disconnected, fact.Unreachable, fact.IgnoredVoteRequest, fact.PeerSymptom, fact.LeaderlessSymptom, fact.SlowResponse, fact.KnownSign:
@@ -249,15 +248,16 @@ func (r *Logs) merge(s *Stream, f *fact.Fact) bool {
 	return true
 }
 
-// FilesFromEtcd returns for each file whether etcd wrote it or another part of the same rotated log.
+// FilesFromEtcd reports for each file whether it is an etcd log. If one file of a rotated log is, they all are.
 func (r *Logs) FilesFromEtcd() []bool {
 	groups := map[string]bool{}
 	hasLog := slices.ContainsFunc(r.Files, func(f File) bool { return f.FromEtcd && f.HasRecords })
 	for _, f := range r.Files {
-		if hasLog && !f.HasRecords && !f.hasErrors { // It may be a note that quotes the logs.
+		if hasLog && !f.HasRecords && !f.hasErrors { // It may be somebody's notes, which quote the logs.
 			continue
 		}
-		isLonePanic := f.hasPanic && len(r.Files) == 1 // A panic need not say whose it is, and the user has given nothing else.
+		// A panic may not name its program. If the user gave us no other file, assume that it is etcd's.
+		isLonePanic := f.hasPanic && len(r.Files) == 1
 		if f.FromEtcd || f.Facts > 0 && !hasLog || isLonePanic {
 			groups[f.Rotation] = true
 		}

@@ -6,11 +6,12 @@ import (
 	"glassraft/core/logs/internal/fact"
 )
 
-// findMixedStreams marks the streams in which the lines of one process cannot all be from one member: they name several
-// writers, or the only writer appears as its own peer. A host with a copy of another's data folder counts too: its id misleads.
+// findMixedStreams sets Stream.Mixed where the lines of a process cannot all be from one member: they carry several
+// member ids, or the only member appears as its own peer. It also marks a host that runs on a copy of another member's
+// data directory, because that host logs the other member's id.
 func (r *Logs) findMixedStreams() {
 	writers := map[*Process]fact.ID{}
-	owners := map[fact.ID]*Process{} // the earliest process with each id and a name
+	owners := map[fact.ID]*Process{} // for each member id, the earliest process that also logged a name
 	for f := range r.Facts {
 		if f.Member != 0 {
 			s, p := r.Streams[f.Stream], r.ProcessOf(f)
@@ -33,9 +34,9 @@ func (r *Logs) findMixedStreams() {
 	}
 }
 
-// changesWriterUnannounced reports whether a process that the stream doesn't show starting has another writer than an
-// earlier one. After a fatal error, any line begins a new process, also that of another member.
-// It also reports whether a host keeps its name but takes the id of another.
+// changesWriterUnannounced reports whether the member id changes from one process to the next without a logged start.
+// In that case the "new process" may really be another member's lines, because any line after a fatal error can begin a
+// process. It also reports true if a host keeps its name but takes another member's id.
 func (s *Stream) changesWriterUnannounced(writers map[*Process]fact.ID, owners map[fact.ID]*Process) bool {
 	var earlier fact.ID
 	for i := range s.Processes {

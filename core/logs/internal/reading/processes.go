@@ -14,17 +14,17 @@ import (
 type Process struct {
 	Stream    int
 	From, To  record.Time
-	FirstLine int // the number of the process's first line in the file
+	FirstLine int // the Record.Line of the process's first line
 	Member    fact.ID
-	HasOwnID  bool    // its own lines name Member; otherwise that is inferred from its name or its log
+	HasOwnID  bool    // the process logged Member itself; otherwise Member is inferred from its name or its log
 	Name      string  // the member's name, if the process logged its settings
 	Cluster   fact.ID // the id of the cluster, if the process logged it
-	Revision  uint64  // that of its database when it started; 0 if unknown
+	Revision  uint64  // the revision of its database at startup; 0 if unknown
 	Settings  fact.Settings
 
 	hasFact           bool // at least one of the process's lines has a fact
 	HasStart          bool // the log shows the process starting
-	FailsAfterSilence bool // its fatal error comes long after its other lines, and so may be that of a process whose start is missing
+	FailsAfterSilence bool // its fatal error follows a long silence, so it may be from a later process
 	restored          bool // it starts from a restored snapshot
 	Starting          bool // the process is still starting up: it has not logged newRaft yet
 	ended             bool // the process has logged that it shuts down, or a fatal error
@@ -41,7 +41,8 @@ func (p *Process) Failed() bool {
 	return p.Cause != nil || p.Exit != nil && p.Exit.Kind == fact.FatalError
 }
 
-// HasRun reports whether there is more to the process than the lines with which a service manager follows another's end.
+// HasRun reports whether the process has a logged start or a fact. If not, it may consist only of lines that a service
+// manager logged after the previous process exited.
 func (p *Process) HasRun() bool { return p.HasStart || p.hasFact }
 
 // LastWords returns the first line that says why the process ends, or nil.
@@ -52,7 +53,7 @@ func (p *Process) LastWords() *fact.Fact {
 	return p.Exit
 }
 
-// shutdownMax is how long a process may take to end after a warning about its cause.
+// shutdownMax is how long a process may keep logging after a warning that is taken as the cause of its exit.
 const shutdownMax = 10 * record.Second
 
 // findExits finds the lines that say why each process ended.
@@ -122,7 +123,7 @@ func (s *Stream) trackProcess(l startLine) {
 		last = s.beginProcess(l)
 		last.HasStart = false
 	case l.kind == fact.SwitchedConfig, l.kind == fact.BecameFollower && s.pendingStart.kind != fact.SwitchedConfig:
-		s.pendingStart = l // a new process logs these lines just before newRaft, so they may mark a start
+		s.pendingStart = l // A new process logs these lines just before newRaft, so they may mark a start.
 	case l.kind != fact.None && l.kind != fact.BecameFollower:
 		s.pendingStart = startLine{}
 	}
@@ -137,14 +138,15 @@ func (s *Stream) trackProcess(l startLine) {
 	}
 }
 
-// SilenceMax is how long a log may be silent before its next line may as well be from another server.
+// SilenceMax is the longest gap in a log after which the next line is still trusted to be from the same server.
 const SilenceMax = 10 * record.Minute
 
-// preambleMax is how long before its first known line a process may have started. The first lines differ between releases and
-// setups, but they come in a burst after a silence.
+// preambleMax is how long a process may have been logging before its first recognised line. The first lines differ
+// between releases and setups, so they are identified as a burst of lines after a silence.
 const preambleMax = 100 * record.Millisecond
 
-// exitDelayMax is how long a process may go on logging after a fatal error.
+// exitDelayMax is how long a process may go on logging after a fatal error. A second stop signal after this delay also
+// indicates a new process.
 const exitDelayMax = 2 * record.Second
 
 // describeProcess notes what a fact says about the current process.
@@ -154,11 +156,11 @@ func (s *Stream) describeProcess(f *fact.Fact) {
 	switch f.Kind {
 	case fact.Named:
 		name, _, _ := strings.Cut(f.Text, "\n")
-		s.Mixed = s.Mixed || p.Name != "" && p.Name != name // Members may share an id, or fail before they log one.
+		s.Mixed = s.Mixed || p.Name != "" && p.Name != name // Names reveal members that share an id or never log one.
 		p.Name = name
 	case fact.Started:
 		p.restored = f.IsRestoredStart()
-	case fact.StoreRestored: // A snapshot from the leader brings another such line.
+	case fact.StoreRestored: // Keep the first: a snapshot from the leader causes this line again.
 		p.Revision = cmp.Or(p.Revision, f.Last.Index)
 	case fact.Signal:
 		p.signalledAt = cmp.Or(p.signalledAt, s.Now)
@@ -172,8 +174,8 @@ func isLaunchLine(kind fact.Kind) bool {
 	return slices.Contains([]fact.Kind{fact.Launched, fact.ForcedRestart, fact.Named, fact.ElectionTimeout, fact.InitialCluster}, kind)
 }
 
-// beginProcess records that a process starts at the line o. If the current process has no facts and its
-// last line was just before, those lines are taken as part of the same start.
+// beginProcess records that a process starts at the line l. If the current process has no facts and its last line was
+// at most a second earlier, its lines are taken as part of the same start.
 func (s *Stream) beginProcess(l startLine) *Process {
 	last := &s.Processes[len(s.Processes)-1]
 	if l.afterFact || l.before >= last.From && l.at > l.before+record.Second {
@@ -185,8 +187,9 @@ func (s *Stream) beginProcess(l startLine) *Process {
 	return last
 }
 
-// JoinProcesses joins the parts of each process that rotated, cut or copied logs have split up. The parts must be one writer's, and
-// sorted by time. wasDown reports whether other logs show that no process ran between two times.
+// JoinProcesses merges the parts of a process that appear separately because its log was rotated, cut or copied. The
+// parts must be from one writer, and sorted by time. wasDown reports whether other logs show that the writer was down
+// between two times.
 func JoinProcesses(parts []Process, wasDown func(from, to record.Time) bool) (all []Process) {
 	for _, next := range parts {
 		if len(all) == 0 {
@@ -207,7 +210,7 @@ func JoinProcesses(parts []Process, wasDown func(from, to record.Time) bool) (al
 	return all
 }
 
-// mayPrecede reports whether a process can have ended before another part of the logs begins.
+// mayPrecede reports whether p can have exited before next begins.
 func (p *Process) mayPrecede(next *Process) bool {
 	overlaps := next.From < p.To-backwardJumpMax || next.From < p.To && next.Stream != p.Stream
 	return !overlaps && (!p.Starting || p.ended)
@@ -233,7 +236,7 @@ func (p *Process) absorb(next *Process) {
 	}
 }
 
-// StartBefore returns when the process began that wrote a line of a file, or 0.
+// StartBefore returns the start time of the process that wrote the line at a position, or 0.
 func (r *Logs) StartBefore(at Position) (start record.Time) {
 	for _, s := range r.Streams {
 		if s.File == at.File && s.Processes[0].FirstLine <= at.Line {

@@ -12,9 +12,9 @@ import (
 // before ".log".
 const rotationSuffix = "-2026-12-18T16-06-05.000"
 
-// RotationGroup returns the name that a log and its rotated parts have in common. Parts may also be
-// called etcd.log.1.gz, etcd.log-20261218 or 0.log.20261218-160605, and withUniqueNames may have added a
-// number: etcd.log (2).
+// RotationGroup returns the name that all files of a rotated log have in common. Besides rotationSuffix, it recognises
+// names such as etcd.log.1.gz, etcd.log-20261218 and 0.log.20261218-160605, and the number that is added to a duplicate
+// name, as in "etcd.log (2)".
 func RotationGroup(name string) string {
 	end := strings.LastIndex(name, ".log")
 	if end < 0 || strings.Trim(name[end+len(".log"):], "0123456789-.bgz ()") != "" {
@@ -28,8 +28,8 @@ func RotationGroup(name string) string {
 }
 
 // alignRotatedFiles keeps times monotonic across the files of a rotated log. A timestamp with whole seconds at the
-// start of one file can seem earlier than the end of the previous file, and is moved up to it.
-// stream.advance does the same within a file.
+// start of one file can seem earlier than the end of the previous file, and is moved up to it. Stream.advance does the
+// same within a file.
 func (r *Logs) alignRotatedFiles() {
 	files := r.sortedRotatedFiles()
 	least := make([]record.Time, len(r.Files)) // the earliest possible time in each file

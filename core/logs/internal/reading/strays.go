@@ -9,16 +9,17 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// strayFacts puts the facts of lines without a record, such as a Go panic, into their streams. Such a line is seen before the
-// record above it, so its fact has to wait.
+// strayFacts adds the facts of stray lines, such as a Go panic, to their streams. record.Reader reads ahead, so it
+// reports a stray line before returning the preceding record. The fact is therefore queued until that record has been
+// stored.
 type strayFacts struct {
 	logs    *Logs
 	writers map[string]*Stream
-	last    record.Record // the writer, program and group of the last record; a line that names no writer continues its log
+	last    record.Record // the last record's writer, program and group, for stray lines that name no writer
 	waiting []strayFact
 	err     error
 
-	inBolt bool // the last call in a stack trace was one of bbolt
+	inBolt bool // the previous call in the stack trace was in bbolt
 	trace  stackTrace
 }
 
@@ -31,7 +32,7 @@ type strayFact struct {
 // waitingStraysMax bounds the memory for a file without any records.
 const waitingStraysMax = 1000
 
-// note keeps a line's fact if it is a fatal error or shows a known cause.
+// note handles a stray line, and queues its fact if it is a fatal error or shows a known cause.
 func (s *strayFacts) note(rec *record.Record) {
 	r := s.logs
 	file := &r.Files[len(r.Files)-1]
@@ -55,16 +56,17 @@ func (s *strayFacts) note(rec *record.Record) {
 	}
 }
 
-// These limits bound the memory for a trace. The calls that decide come first, and their names are shorter.
+// These limits bound the memory for a stack trace. The calls that MatchTrace needs come first, and have short names.
 const traceCallsMax, callBytesMax = 100, 200
 
-// stackTrace collects the calls of the first goroutine below a panic without a known cause.
+// stackTrace collects the first goroutine's calls from the stack trace of a panic that has no known cause.
 type stackTrace struct {
 	line  int // of the panic, or 0
 	calls []string
 }
 
-// addLine reads a line of the writer whose latest error is crash, which may be nil, and updates that error's cause.
+// addLine adds rec to the trace if it belongs to the panic in crash, and then updates the cause of crash. crash is the
+// latest error of rec's writer, and may be nil.
 func (t *stackTrace) addLine(rec *record.Record, crash *fact.Fact) {
 	switch {
 	case crash == nil || crash.Kind != fact.FatalError:
@@ -79,8 +81,8 @@ func (t *stackTrace) addLine(rec *record.Record, crash *fact.Fact) {
 	}
 }
 
-// showsForeignPanic reports whether a line of a stack trace shows that another program has called bbolt. Many use that library, and
-// its panics read the same in all.
+// showsForeignPanic reports whether a line of a stack trace shows that bbolt was called by a program other than etcd.
+// Many programs use bbolt, and its panic messages are the same in all of them.
 func (s *strayFacts) showsForeignPanic(rec *record.Record) bool {
 	call := bytes.TrimSpace(rec.Message)
 	isCallInModule := bytes.HasSuffix(call, []byte(")")) && bytes.Contains(call, []byte("/")) && rec.InStackTrace() && !fact.IsStdlibCall(string(call))
@@ -93,7 +95,7 @@ func (s *strayFacts) showsForeignPanic(rec *record.Record) bool {
 	return calledBolt && !s.inBolt && !bytes.Contains(call, []byte("etcd"))
 }
 
-// noteRecord notes the record that has just been stored.
+// noteRecord must be called after each record has been stored.
 func (s *strayFacts) noteRecord(rec *record.Record) {
 	if rec.Level == 0 && s.writers[rec.Writer] != nil { // In the journal, the lines of a panic are records.
 		s.trace.addLine(rec, s.writers[rec.Writer].Latest[fact.FatalError])
@@ -101,7 +103,7 @@ func (s *strayFacts) noteRecord(rec *record.Record) {
 	s.last.Writer, s.last.Program, s.last.Group = rec.Writer, rec.Program, append(s.last.Group[:0], rec.Group...)
 }
 
-// storeBefore stores the waiting facts above a line. It returns an error once one of them has exceeded a limit.
+// storeBefore stores the queued facts from before the given line. It returns an error once a fact has exceeded a limit.
 func (s *strayFacts) storeBefore(line int) error {
 	for ; len(s.waiting) > 0 && s.waiting[0].Line < line; s.waiting = s.waiting[1:] {
 		if f := &s.waiting[0]; s.err == nil {

@@ -22,8 +22,8 @@ type Stream struct {
 	Processes []Process
 	Mixed     bool // several members wrote the stream, so lines without a member id cannot be attributed
 
-	HidesWriters bool // the stream is mixed, and a line that matters has no member id
-	HidesStops   bool // such a line shows the end of a process
+	HidesWriters bool // the stream is mixed, and has a non-routine fact without a member id
+	HidesStops   bool // the stream is mixed, and a fact without a member id shows a process ending
 
 	Now          record.Time                // the time of the last record
 	Zone         record.Time                // the offset of the stream's time zone from UTC
@@ -45,13 +45,14 @@ func (s *Stream) jumpsBack(r *record.Record) bool {
 	return r.At != 0 && !r.NoYear && s.recordTime(r) < s.Now-backwardJumpMax
 }
 
-// recordTime returns the time of a record in UTC if its zone is known.
+// recordTime returns the time of a record, in UTC if its zone is known. It fills in a missing year and applies
+// s.setBack.
 func (s *Stream) recordTime(r *record.Record) record.Time {
 	at := r.At - r.Zone
 	switch {
 	case r.NoYear && s.Now > 0:
 		at = withNearestYear(at, s.Now)
-	case r.NoYear: // The nearest February is that of the leap year.
+	case r.NoYear: // Start near leapDay, so that a 29 February in the log is valid.
 		at = withNearestYear(at, leapDay)
 	}
 	if !r.Zoned {
@@ -60,7 +61,7 @@ func (s *Stream) recordTime(r *record.Record) record.Time {
 	return at
 }
 
-// withNearestYear puts a time without a year into the year that brings it closest to another.
+// withNearestYear changes the year of a time so that it is as close as possible to the time near.
 func withNearestYear(at, near record.Time) record.Time {
 	_, month, day, clock := at.Civil()
 	year, _, _, _ := near.Civil()
@@ -114,7 +115,7 @@ func (r *Logs) assignWriters() {
 			ofRotation.add(r.Files[file].Rotation, f.Member)
 		}
 	}
-	prefixes := make([]int, len(r.Files)) // for each file, the number of writers that its lines begin with
+	prefixes := make([]int, len(r.Files)) // for each file, the number of streams that have a Writer
 	for _, s := range r.Streams {
 		if s.Writer != "" {
 			prefixes[s.File]++
@@ -142,8 +143,8 @@ func (r *Logs) assignWriters() {
 	}
 }
 
-// membersByName returns the id of each name that only one member has. A process that fails early logs only its name. writers has the ids
-// that each process has logged.
+// membersByName maps member names to ids, omitting names that several members share. It is needed because a process
+// that fails early logs its name but no id. writers holds the ids that each process has logged.
 func (r *Logs) membersByName(writers memberSets[*Process]) memberSets[string] {
 	all := memberSets[string]{}
 	add := func(name string, id fact.ID) {

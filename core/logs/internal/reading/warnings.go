@@ -16,7 +16,7 @@ import (
 type Template struct {
 	Key      string // identifies the template by its severity and constant words
 	Severity severity
-	Message  []string // the words of the message, with wildcard for those that differ
+	Message  []string // the words of the message, with Wildcard for those that differ
 	Cause    []string // the words of the "error" field, also with wildcards
 }
 
@@ -41,10 +41,10 @@ type TemplateCount struct {
 
 	Count     int
 	Positions []Position // the positions of the first positionsMax matching lines
-	LastLine  int        // the number of the last of them in its file; 0 for lines of several files
+	LastLine  int        // the Record.Line of the last matching line; 0 if the lines are from several files
 }
 
-// Clone returns a copy that can be generalised by itself.
+// Clone returns a deep copy.
 func (t *Template) Clone() Template {
 	return Template{t.Key, t.Severity, slices.Clone(t.Message), slices.Clone(t.Cause)}
 }
@@ -57,10 +57,10 @@ func (t *TemplateCount) Add(lines *Template, count int, places []Position) {
 	t.Positions = append(t.Positions, places[:min(len(places), positionsMax-len(t.Positions))]...)
 }
 
-// Position is the place of a line: the index of its file, and its number in the order of writing.
+// Position identifies a line by its index in Logs.Files and its Record.Line.
 type Position struct{ File, Line int }
 
-// Origin is the file and the stream of a line. A line without a record belongs to no stream.
+// Origin is the file and the stream of a line. For a stray line, Stream is NoStream.
 type Origin struct{ File, Stream int }
 
 const NoStream = -1
@@ -88,11 +88,11 @@ const (
 	templateCountsMax = 4000
 	wordsMax          = 40
 	wordBytesMax      = 80
-	positionsMax      = 12 // the page shows at most this many lines for a claim
+	positionsMax      = 12 // the web app shows at most this many lines as evidence for one statement
 )
 
-// noteWarning classifies a record, and stores it if it may be a sign of trouble. It may turn f into a
-// secondary fact.
+// noteWarning classifies a record, and stores its template if it may indicate a problem. It may update f, for example
+// with a secondary kind or a known cause.
 func (r *Logs) noteWarning(rec *record.Record, f *fact.Fact, from Origin) {
 	verdict, ofEtcd := fact.MatchSign(rec, f, fact.Classify(rec, f))
 	file := &r.Files[from.File]
@@ -103,7 +103,8 @@ func (r *Logs) noteWarning(rec *record.Record, f *fact.Fact, from Origin) {
 	if verdict == fact.Harmless || rec.Foreign && f.Kind == fact.None {
 		return
 	}
-	if rec.Level == 0 && f.Kind == fact.KnownSign && f.EndsProcess() { // The journal has lost the level.
+	// Lines in the journal may lack a level, so recognise a fatal error by its cause.
+	if rec.Level == 0 && f.Kind == fact.KnownSign && f.EndsProcess() {
 		f.Kind, f.Text = fact.FatalError, f.Quote
 	}
 	file.HasWarnings = true
@@ -120,12 +121,12 @@ func (r *Logs) noteWarning(rec *record.Record, f *fact.Fact, from Origin) {
 	}
 }
 
-// isEtcdMessage reports whether a message is known from etcd or raft, and is too special for other programs to write.
+// isEtcdMessage reports whether a message is so specific to etcd or raft that no other program would log it.
 func isEtcdMessage(rec *record.Record, f *fact.Fact) bool {
 	switch f.Kind {
 	case fact.None, fact.Named, fact.ElectionTimeout, fact.FatalError:
 		return false
-	case fact.Routine: // These include the journal's own lines.
+	case fact.Routine: // Exclude the routine lines that the journal and systemd add.
 		return len(rec.Message) > len("Starting etcd...") && rec.Message[0] != '-'
 	}
 	return !f.Kind.IsSecondary()
@@ -197,8 +198,7 @@ func (ws *warningStore) currentTemplate(w severity) Template {
 	return Template{string(ws.key), w, keep(ws.message), keep(ws.errorWords)}
 }
 
-// generalise replaces each of a template's words with wildcard if another line has a different word in that
-// position.
+// generalise replaces each of a template's words with Wildcard if another line has a different word in that position.
 func generalise[Word string | []byte](words []string, other []Word) {
 	for i, word := range words {
 		if word != Wildcard && word != string(other[i]) && word != english.ClipMiddle(string(other[i]), wordBytesMax) {

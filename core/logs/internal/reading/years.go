@@ -23,6 +23,7 @@ func (r *Logs) alignYears() {
 		}
 	}
 	r.moveTimes(func(s *Stream, t record.Time) record.Time { return addYears(t, years[s.Index]) })
+	// The placeholder year is a leap year. If no line is dated 29 February, move to the next year, which is not.
 	if near != nil && near.noYear && !r.Calendar.hasLeapDay && r.spans(leapDay) {
 		r.Calendar.SkipsLeapDay = true
 		r.moveTimes(func(_ *Stream, t record.Time) record.Time { return addYears(t, 1) })
@@ -32,11 +33,11 @@ func (r *Logs) alignYears() {
 // leapDay is 29 February in the placeholder year.
 var leapDay = record.Date(record.NoYear, 2, 29, 0)
 
-// spans reports whether the logs begin before a time and end in the year after it.
+// spans reports whether the logs begin before t and end within a year after t.
 func (r *Logs) spans(t record.Time) bool {
 	before, after := false, false
 	for _, s := range r.Streams {
-		if s.Now > addYears(t, 1) { // Some lines have a year after all.
+		if s.Now > addYears(t, 1) { // Only timestamps with a real year can be this late.
 			return false
 		}
 		from := cmp.Or(s.Processes[0].From, s.Now)
@@ -45,7 +46,7 @@ func (r *Logs) spans(t record.Time) bool {
 	return before && after
 }
 
-// moveTimes changes all known times of the facts and the streams.
+// moveTimes applies move to every non-zero time of the facts, streams and processes.
 func (r *Logs) moveTimes(move func(*Stream, record.Time) record.Time) {
 	apply := func(s *Stream, t *record.Time) {
 		if *t != 0 {
