@@ -6,13 +6,13 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// Verdict says whether a record is a sign of trouble.
+// Verdict says whether a record indicates a problem.
 type Verdict uint8
 
 const (
 	Harmless         Verdict = iota
 	NeedsExplanation         // harmless only if the report describes its cause
-	Unexplained              // a sign of trouble that the report always lists as unexplained
+	Unexplained              // a problem that the report lists as unexplained, unless MatchSign finds its cause
 )
 
 var (

@@ -7,11 +7,13 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// An echo is a part of a line that etcd only repeats: a client's request, a user's name, a server name or the value of a flag. It can
-// hold any text, so no phrase in it shows a cause.
+// An echo is a part of a line in which etcd repeats its input: a client's request, a user name, a server name or a
+// flag's value. An echo can contain any text, so signs inside it must be ignored. These are the texts that precede an
+// echo.
 var (
 	beforeQuotedEcho = []string{"request ", "response ", "key:", "range_end:", "ServerName ", "invalid value ", "invalid boolean value ", "user ", "role "}
-	beforeFinalEcho  = []string{"for user", "user:", "role:", "auth token:", "DNSNames", "but not defined:"} // It lasts until the text ends.
+	// These echoes extend to the end of the text.
+	beforeFinalEcho = []string{"for user", "user:", "role:", "auth token:", "DNSNames", "but not defined:"}
 )
 
 // nextEcho returns the bounds of the first echo from an offset on. Both are len(text) if there is none.
@@ -27,8 +29,8 @@ func nextEcho(text []byte, offset int) (from, to int) {
 	return len(text), len(text)
 }
 
-// endOfQuoted returns the offset after the string that opens at an offset. Copies can lose the backslashes of the strings within it,
-// which follow a colon.
+// endOfQuoted returns the offset just after the quoted string that begins at open. A quote after a colon does not end
+// the string: it opens a nested string, as in key:"x", whose backslashes were lost in copying.
 func endOfQuoted(text []byte, open int) int {
 	for at := open + 1; at < len(text); at++ {
 		switch {
@@ -45,7 +47,7 @@ func endsWithAny(text []byte, ends []string) bool {
 	return slices.ContainsFunc(ends, func(end string) bool { return bytes.HasSuffix(text, []byte(end)) })
 }
 
-// containsOutsideEchoes reports whether a text has one of some phrases outside its echoes.
+// containsOutsideEchoes reports whether text contains any of the phrases outside its echoes.
 func containsOutsideEchoes(text []byte, phrases []string) bool {
 	if !record.ContainsAny(text, phrases...) {
 		return false

@@ -24,12 +24,12 @@ type Fact struct {
 	PreVote     bool   // the fact is about a pre-vote
 	Learner     bool   // Peer is a learner
 	Joint       bool   // Voters and Learners come from a joint configuration
-	Mention     bool   // the phrase of Sign is within prose, such as a note beside the logs
+	Mention     bool   // the sign is only quoted in prose, such as somebody's notes about the logs
 	HasSnapshot bool   // a starting member has loaded a snapshot
 	Fault       Fault  // why a connection failed
 	Template    uint16 // the 1-based number of the line's warning template in package reading; 0 if it has none
-	Sign        uint16 // the 1-based number of the row in the table of causes that the line shows; 0 if there is none
-	Count       uint32 // the number of equal facts within a second that were merged into this one
+	Sign        uint16 // the 1-based index in cause.Rows of the line's known cause; 0 if it has none
+	Count       uint32 // 1, plus the number of repeats within a second that were merged into this fact
 
 	Member ID // the member that logged the record; 0 if the record does not say
 	Peer   ID // the other member that the record is about, such as a message's sender or recipient
@@ -61,7 +61,7 @@ type Fault uint8
 const (
 	FaultNone      Fault = iota
 	FaultClosed          // the connection broke, as happens when the process at its other end dies
-	FaultEnded           // the other side ended the connection in good order, as it does when it shuts down
+	FaultEnded           // the other side closed the connection gracefully, as it does when it shuts down
 	FaultCancelled       // the writer itself ended the connection or the request
 	FaultUnknown         // the other side runs but does not know the writer, as happens while it starts or shuts down
 	FaultSetup           // a name, a certificate or a cluster id is wrong, which doesn't show whether the other side runs
@@ -116,7 +116,7 @@ const (
 	ClockDiffers
 	SnapshotSent
 	Signal          // received a signal to shut down; Text is the signal's name
-	Closing         // is shutting down in good order, for any reason
+	Closing         // is shutting down gracefully, for any reason
 	Published       // has published its attributes, and so has applied all entries from before its start
 	Launched        // logged one of the first lines of a new process
 	ForcedRestart   // starts with --force-new-cluster, and so drops all other members
@@ -129,7 +129,8 @@ const (
 	Alarm           // an alarm was raised; Text is its name
 	FatalError      // an error that ends the process; Text is the error, or else the message
 
-	// Secondary messages. Match finds KnownPeer and those about sizes, and Classify the others.
+	// Secondary kinds. Classify sets those up to SlowResponse, Match those from KnownPeer to StoreRestored, and
+	// MatchSign sets KnownSign.
 	Routine           // a message that is known to be harmless
 	PeerSymptom       // a symptom of Peer or Member being down or unreachable
 	StopSymptom       // a symptom of a planned stop
@@ -145,19 +146,19 @@ const (
 	KindCount // the number of kinds
 )
 
-// IsSecondary reports whether facts of this kind are harmless or only symptoms of other facts.
+// IsSecondary reports whether k is a secondary kind; see the package comment.
 func (k Kind) IsSecondary() bool { return k >= Routine }
 
 // IsFromRaft reports whether the raft library writes the lines of a kind, and not the server around it.
 func (k Kind) IsFromRaft() bool { return k <= RestoredSnapshot }
 
-// IsAny reports whether the fact is of one of some kinds.
+// IsAny reports whether the fact has any of the given kinds.
 func (f *Fact) IsAny(kinds ...Kind) bool { return slices.Contains(kinds, f.Kind) }
 
 // ShowsLeader reports whether the writer knows a leader from this line on.
 func (f *Fact) ShowsLeader() bool { return f.IsAny(BecameLeader, LearnedLeader, ChangedLeader) }
 
-// IsBreak reports whether the fact is about a connection that had worked.
+// IsBreak reports whether the fact is about the loss of a connection.
 func (f *Fact) IsBreak() bool { return f.IsAny(Disconnected, PeerInactive) }
 
 // EndsProcess reports whether the line says why its process ends.
@@ -165,5 +166,6 @@ func (f *Fact) EndsProcess() bool {
 	return f.IsAny(Signal, FatalError) || f.Sign > 0 && !f.Mention && f.Cause().Rank == cause.Fatal
 }
 
-// IsRestoredStart reports whether a member starts from a restored snapshot. Only a restore makes a snapshot in term 1.
+// IsRestoredStart reports whether the fact is a member's start from a restored backup. Only a restore creates a
+// snapshot in term 1.
 func (f *Fact) IsRestoredStart() bool { return f.Kind == Started && f.HasSnapshot && f.Term == 1 }

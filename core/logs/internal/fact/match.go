@@ -65,7 +65,8 @@ func Match(r *record.Record, f *Fact) bool {
 	return false
 }
 
-// isOtherServerError reports whether a record has the message "server error", as many programs' records do, but not from etcd.
+// isOtherServerError reports whether a record is a "server error" from a program other than etcd. Many programs log
+// that message.
 func isOtherServerError(r *record.Record) bool {
 	return string(r.Message) == "server error" && len(r.ErrorText()) > 0 && !r.FromEtcd()
 }
@@ -105,8 +106,8 @@ func (f *Fact) readFields(details record.Fields) bool {
 	return true
 }
 
-// mayBeRaft reports whether a message can be one of raft's. It also accepts ordinary words that look like
-// hexadecimal ids.
+// mayBeRaft reports whether a message can be one of raft's. It also accepts ordinary words that look like hexadecimal
+// ids.
 func mayBeRaft(message []byte) bool {
 	if len(message) < 8 {
 		return false

@@ -293,7 +293,8 @@ func (f *Fact) parseVoters(text []byte) bool {
 	return ok
 }
 
-// hasHexIDs reports whether the lists of a configuration are hexadecimal: an id has a letter, or is the writer's long id in that form.
+// hasHexIDs reports whether the ids in a configuration are hexadecimal. They are if one contains a letter, or if a long
+// one equals the writer's id when it is parsed as hexadecimal.
 func hasHexIDs(text []byte, writer ID) bool {
 	const longMin = 12
 	for word := range bytes.FieldsFuncSeq(text, func(c rune) bool { return c == ' ' || c == '(' || c == ')' }) {

@@ -17,11 +17,11 @@ var otherPhrases = []string{
 	"server error", "server stopped", "panic:", "fatal error:", "runtime error", "nil pointer dereference", "out of memory", "Main process exited",
 }
 
-// phraseBytesMin keeps the small words between a message's placeholders out of the phrases.
+// phraseBytesMin is the minimum length of a phrase. It excludes the short words between a message's placeholders.
 const phraseBytesMin = 8
 
-// phrases are the texts that contain no host names, keys or other private data: otherPhrases, and the fixed parts of the table
-// of causes.
+// phrases are the texts that an anonymous report may quote, because they contain no host names, keys or other private
+// data: otherPhrases, and the fixed parts of the table of causes.
 var phrases = func() []string {
 	all := slices.Clone(otherPhrases)
 	for i := range cause.Rows {

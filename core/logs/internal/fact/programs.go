@@ -7,12 +7,13 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// matchOtherProgram is Match for a program that shares only the raft library with etcd. Of its own messages, it knows those about
-// a peer that it cannot reach.
+// matchOtherProgram is Match for a program that uses the raft library without etcd's server. Besides raft's messages,
+// it recognises fatal errors and messages about unreachable peers.
 func matchOtherProgram(r *record.Record, f *Fact) bool {
 	base := *f
 	if matchAny(raftPatterns, r.Message, f, base) {
-		if f.Kind == Started && r.Program == record.Cockroach { // A running node sets up a range whenever it needs it.
+		// CockroachDB logs newRaft whenever it loads a range, so the line does not indicate a process start.
+		if f.Kind == Started && r.Program == record.Cockroach {
 			*f = base
 			return false
 		}
@@ -28,7 +29,7 @@ func matchOtherProgram(r *record.Record, f *Fact) bool {
 	return f.Kind != None
 }
 
-// unreachablePeer returns the peer to which a record says that a message could not be sent, or 0, and the error.
+// unreachablePeer returns the peer and the error from a record about a failed send. For other records, it returns 0.
 func unreachablePeer(r *record.Record) (peer ID, cause []byte) {
 	cut := func(before, after string, base int) (ID, []byte) {
 		rest, begins := bytes.CutPrefix(r.Message, []byte(before))

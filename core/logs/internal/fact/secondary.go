@@ -19,7 +19,7 @@ var secondaryMessages = []secondaryMessage{
 	{Routine, "no data-dir provided, using default data-dir <*>", ""},
 	{Routine, "unrecognized environment variable<*>", ""}, // Kubernetes sets many for a service called etcd.
 	{Routine, "running etcd on unsupported architecture <*>is set", ""},
-	{Routine, "ignored file <*>", ""}, // in the data folder, such as what is left of a repair
+	{Routine, "ignored file <*>", ""}, // in the data directory, such as leftovers from a repair
 	{Routine, "found invalid file under data directory", ""},
 	{Routine, "found invalid file/dir <*>", ""},
 	{Routine, "forgot to set Type=notify in systemd service file?", ""},
@@ -54,7 +54,7 @@ var secondaryMessages = []secondaryMessage{
 	{PeerSymptom, "failed to find member <peer> in cluster <*>", ""},
 
 	{StopSymptom, "setting up serving from embedded etcd failed.", ""},
-	{StopSymptom, "leadership transfer failed", ""}, // A leader that is told to stop tries to hand over first.
+	{StopSymptom, "leadership transfer failed", ""}, // A stopping leader first tries to transfer leadership.
 	{StopSymptom, "<me> failed to transfer leadership (<*>", ""},
 	{StopSymptom, "failed to process Raft message", ""},
 	{StopSymptom, "failed to process raft message (raft: stopped)", ""},

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// Settings are what a process logs about itself, as far as advice needs it. What it has not logged is zero.
+// Settings are the settings that a process logs and that package advice needs. Those that were not logged are zero.
 type Settings struct {
 	Release              Release
 	DataDir, WALDir      string // WALDir is set only if it is not in DataDir
@@ -34,7 +34,7 @@ func parseRelease(text string) Release {
 // settingBytesMax limits each setting. A longer one counts as unknown.
 const settingBytesMax = 300
 
-// textSettings has the JSON field for each setting that text logs write as "NAME = VALUE".
+// textSettings maps the NAME of a "NAME = VALUE" line in a text log to the corresponding field of JSON logs.
 var textSettings = map[string]string{
 	"data dir":                    "data-dir",
 	"dedicated WAL dir":           "wal-dir-dedicated",
@@ -90,14 +90,16 @@ func (s *Settings) set(field string, value []byte) {
 	}
 }
 
-// between returns the part of a text after one mark and before the next, or before the end. It returns nil without the first mark.
+// between returns the text between the markers from and to. If to is missing, the result extends to the end of the
+// text. If from is missing, it is nil.
 func between(text []byte, from, to string) []byte {
 	_, rest, _ := bytes.Cut(text, []byte(from))
 	part, _, _ := bytes.Cut(rest, []byte(to))
 	return part
 }
 
-// JoinURLs turns a list of URLs, as JSON or as Go prints it, into the form of etcd's flags. It returns "" if one is not a URL.
+// JoinURLs converts a list of URLs, in JSON or as Go prints a slice, into the comma-separated form of etcd's flags. It
+// returns "" if an element is not a URL.
 func JoinURLs(list string) string {
 	isSeparator := func(c rune) bool { return c == ' ' || c == ',' || c == '"' }
 	urls := strings.FieldsFunc(strings.Trim(list, "[]"), isSeparator)
@@ -109,7 +111,7 @@ func JoinURLs(list string) string {
 	return strings.Join(urls, ",")
 }
 
-// Or returns the settings, with those of another where they are unknown.
+// Or returns s, with its unknown settings filled in from other.
 func (s Settings) Or(other Settings) Settings {
 	return Settings{
 		Release:    cmp.Or(s.Release, other.Release),

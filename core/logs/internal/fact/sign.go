@@ -10,16 +10,17 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// sign is one message of a row of the table of causes.
+// sign is a compiled phrase from the table of causes.
 type sign struct {
 	pattern
 
 	row       int
 	ofEtcd    bool // etcd writes the phrase, or the phrase names etcd
-	ambiguous bool // other programs write it too
+	ambiguous bool // other programs write the phrase too
 }
 
-// signsByHash has the messages of all rows, by a hash of their first bytes. Every word of every line is looked up here.
+// signsByHash indexes all signs by the hashStart of their phrase. It must be fast, because MatchSign looks up every
+// word of every line.
 var signsByHash = func() (index [1 << 10][]sign) {
 	for i := range cause.Rows {
 		for _, m := range cause.Rows[i].Messages {
@@ -37,7 +38,8 @@ var signsByHash = func() (index [1 << 10][]sign) {
 
 const hashedBytes = 4
 
-// usageLine follows an error in the flags, which Go words the same for all programs.
+// usageLine is what etcd prints after a flag error. It identifies etcd, whereas the error itself reads the same in all
+// Go programs.
 const usageLine = "etcd [flags]"
 
 func hashStart(text []byte) int {
@@ -52,8 +54,9 @@ func (f *Fact) Cause() *cause.Row {
 	return &cause.Rows[f.Sign-1]
 }
 
-// MatchSign looks for a known cause in a record, after Match and Classify, and notes it in f. It returns the verdict that holds then,
-// and whether the message is one that only etcd writes.
+// MatchSign searches a record for a known cause, and stores it in f. Call it after Match and Classify. If several
+// causes match, the first in cause.Rows wins. It returns the updated verdict, and whether the message is one that only
+// etcd writes.
 func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bool) {
 	if f.Kind == Routine {
 		return verdict, false
@@ -68,7 +71,7 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 	var best *sign
 	var captured Fact
 	for _, text := range texts {
-		echoFrom, echoTo := 0, 0 // Few lines have a phrase, so their echoes are only looked for then.
+		echoFrom, echoTo := 0, 0 // Echoes are located lazily, because few lines contain a sign.
 		for at := 0; at+hashedBytes <= len(text); at++ {
 			if at > 0 && isLetter(text[at-1]) {
 				continue
@@ -118,8 +121,8 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 	return max(verdict, NeedsExplanation), best.ofEtcd && !best.ambiguous
 }
 
-// isProse reports whether a phrase at an offset is in the middle of a sentence. In an error, it begins the line, a field, or a link
-// of Go's chain of errors.
+// isProse reports whether the phrase at line[at:] seems to be quoted in a sentence that a person wrote. In a real
+// error, the phrase begins the line or a field, or follows the ": " of a wrapped Go error.
 func isProse(line []byte, at int) bool {
 	if at == 0 {
 		return false
@@ -142,8 +145,8 @@ func alarmOf(r *record.Record) []byte {
 
 func isLetter(c byte) bool { return c|' ' >= 'a' && c|' ' <= 'z' }
 
-// quoteOf returns the error of a record or, if it has none, its message. The message of a record with an error often misleads:
-// "discovery failed" is etcd's word for almost any failure at the start.
+// quoteOf returns the text to quote for a record: its error or, if it has none, its message. The error is preferred
+// because the message often misleads: etcd logs "discovery failed" for almost any failure at startup.
 func quoteOf(r *record.Record) string {
 	text := r.ErrorText()
 	if len(text) == 0 {

@@ -3,15 +3,15 @@ package fact
 // row describes a message of etcd. Its pattern has placeholders in <> for the variable parts; see slots
 // in pattern.go. <*> matches any text.
 type row struct {
-	// releases is the first release of etcd with this message. "3.3 until 3.6" means that the last patch release of 3.6 and all later
-	// releases lack it. source_test.go checks that.
+	// releases names the first release of etcd with this message. "3.3 until 3.6" means that the message was added in
+	// 3.3, and is gone in the last patch release of 3.6 and in all later releases. source_test.go checks this.
 	releases string
 	kind     Kind
 	text     string // the pattern for text logs (etcd 3.4 and older); raft's own messages also use it in JSON logs
 	json     string // the exact "msg" field in JSON logs, where the variable parts are separate fields
 }
 
-// bySystemd stands in place of a release for a message that etcd does not write itself.
+// bySystemd is the value of row.releases for a message that systemd writes.
 const bySystemd = "systemd"
 
 // raftRows are the messages of the raft library. <me> is the member that writes the line.

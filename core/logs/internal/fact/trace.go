@@ -8,8 +8,8 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// MatchTrace decides from the calls of its stack trace, innermost first, whether a panic shows a probably damaged database.
-// The panic's own line must show no known cause.
+// MatchTrace sets f.Sign to the cause DatabasePanic if a panic's stack trace suggests a damaged database, and clears it
+// otherwise. calls lists the innermost call first. Use it only if the panic's message shows no known cause.
 func (f *Fact) MatchTrace(calls []string) {
 	row := slices.IndexFunc(cause.Rows, func(r cause.Row) bool { return r.ID == cause.DatabasePanic })
 	f.Sign, f.Quote = 0, ""
@@ -18,14 +18,16 @@ func (f *Fact) MatchTrace(calls []string) {
 	}
 }
 
-// beginsInDatabase reports whether a trace begins in bbolt, unless another program called that, or in the restore of the key store.
+// beginsInDatabase reports whether a panic arose in bbolt, or while etcd's mvcc store was being restored. It returns
+// false if bbolt was called by another program.
 func beginsInDatabase(calls []string) (inBolt bool) {
 	inStore := false
 	for _, call := range calls {
 		has := func(parts ...string) bool { return record.ContainsAny([]byte(call), parts...) }
 		switch {
 		case IsStdlibCall(call) || has("go.uber.org/zap", "/capnslog."): // Go and the loggers only pass the panic on.
-		case !inBolt && has("bolt.(*Tx).Bucket"): // It reads no page, so the transaction was nil, as while etcd stops.
+		case !inBolt && has("bolt.(*Tx).Bucket"):
+			// Tx.Bucket reads no page, so a panic there means a nil transaction, which can happen while etcd stops.
 			return false
 		case has("/bolt.", "/bbolt.", "/bbolt/internal/"):
 			inBolt = !inStore
@@ -40,7 +42,8 @@ func beginsInDatabase(calls []string) (inBolt bool) {
 	return inBolt
 }
 
-// IsStdlibCall reports whether a call in a stack trace is in one of Go's own packages, of those that occur around bbolt.
+// IsStdlibCall reports whether a call in a stack trace is in Go's standard library. It knows only the packages that
+// occur in traces involving bbolt.
 func IsStdlibCall(call string) bool {
 	root, _, hasPath := strings.Cut(call, "/")
 	if hasPath {
