@@ -13,7 +13,7 @@ import (
 // Release is one minor release of etcd, represented by a late patch release.
 type Release struct {
 	Name    string   // such as "3.6"
-	modules []string // with their versions; from 3.5 on the server's comes first, and its go.mod names more
+	modules []string // PATH@VERSION; from 3.5 on, the first is the server, whose go.mod requires further modules
 }
 
 // Servers are the releases that the tests run, oldest first.
@@ -26,8 +26,9 @@ var Servers = []Release{
 // TornRecordRelease is a release that does not repair a write-ahead log whose last record is torn.
 var TornRecordRelease = Release{"3.5.5", []string{"go.etcd.io/etcd/server/v3@v3.5.5"}}
 
-// Releases are those whose source the tests read, oldest first. The module proxy lacks 2.2 and 3.0. 3.4 has no tags that are valid
-// versions of a module, so it has the commits of 3.4.13 and 3.4.34. Both count, because many messages changed between them.
+// Releases are the releases whose source the tests search, oldest first. The module proxy lacks 2.2 and 3.0. The tags
+// of 3.4 are not valid module versions, so it is pinned to the commits of 3.4.13 and 3.4.34. Both are needed, because
+// many messages changed between them.
 var Releases = append([]Release{
 	{"2.3", []string{"go.etcd.io/etcd@v2.3.8+incompatible", "github.com/boltdb/bolt@v1.3.0"}},
 	{"3.1", []string{"go.etcd.io/etcd@v3.1.20+incompatible", "github.com/coreos/bbolt@v1.3.1-coreos.6"}},
@@ -66,7 +67,8 @@ func (r Release) Build() (string, error) {
 	return filepath.Join(dir, "etcd"), err
 }
 
-// BuildTool builds etcdctl or etcdutl of one of Servers, unless it is up to date, and returns the path of the program.
+// BuildTool builds etcdctl or etcdutl, unless it is up to date, and returns the path of the program. r must be one of
+// Servers.
 func (r Release) BuildTool(name string) (string, error) {
 	dir, err := r.module()
 	if err != nil {

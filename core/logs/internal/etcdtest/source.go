@@ -15,7 +15,7 @@ import (
 // notShipped are the folders whose code is not part of etcd or etcdctl.
 var notShipped = []string{"Godeps", "contrib", "e2e", "functional", "hack", "integration", "rafttest", "testdata", "tests", "tools", "vendor"}
 
-// Literals returns the string literals of the release's Go files and those of its raft and bbolt, without tests. They are sorted.
+// Literals returns the sorted string literals in the non-test Go files of the release, including its raft and bbolt.
 func (r Release) Literals() (all []string, err error) {
 	folders, err := r.sourceFolders()
 	if err != nil {
@@ -72,7 +72,7 @@ func (r Release) sourceFolders() (folders []string, err error) {
 	return slices.Compact(folders), nil
 }
 
-// Literals returns the values of the string literals in Go source. Those that + joins count as one.
+// Literals returns the values of the string literals in Go source. Literals joined with + are returned as one string.
 func Literals(source []byte) (all []string) {
 	var s scanner.Scanner
 	s.Init(token.NewFileSet().AddFile("", -1, len(source)), source, nil, 0)
