@@ -158,7 +158,7 @@ func (f *Fact) IsAny(kinds ...Kind) bool { return slices.Contains(kinds, f.Kind)
 // ShowsLeader reports whether the writer knows a leader from this line on.
 func (f *Fact) ShowsLeader() bool { return f.IsAny(BecameLeader, LearnedLeader, ChangedLeader) }
 
-// IsBreak reports whether the fact is about the loss of a connection.
+// IsBreak reports whether the fact is about the loss of a connection that had worked, unlike an Unreachable fact.
 func (f *Fact) IsBreak() bool { return f.IsAny(Disconnected, PeerInactive) }
 
 // EndsProcess reports whether the line says why its process ends.

@@ -16,7 +16,8 @@
 //   - A record is one parsed log message, and a stray line is a line without a record, such as a line of a Go panic.
 //     Package record finds both.
 //   - A fact is the meaning of a record, such as a vote. A known cause is a row of cause.Rows. Package fact finds both.
-//   - A line's writer is whoever logged it: a host, pod or container in Stream.Writer, and a member where ids are used.
+//   - A line's writer is the member that logged it. Stream.Writer is different: it is the host, pod or container that
+//     the line's prefix names.
 //   - A stream is a sequence of lines in one file, usually from one member. It is mixed if several members wrote it.
 //   - A process is one run of etcd, from start to exit.
 //   - A template groups warnings that differ only in details such as numbers (warnings.go).

@@ -21,9 +21,9 @@ type clusterEvidence struct {
 }
 
 // setAsideSplitOffs finds members that lost their data and bootstrapped a new cluster alongside their old one. Such a
-// member may keep its id and elect itself, but for the old cluster it is absent. So its facts are changed to the kind
-// KnownSign, which leaves only their warnings, and are attributed to its old id. The lines in which it starts are saved
-// in OwnClusterStarts.
+// member may keep its id and elect itself, but for the old cluster it is absent. So its facts get the secondary kind
+// KnownSign: they still count as warnings and signs, but no longer as events such as elections. They are attributed to
+// the member's old id. The lines in which it starts are saved in OwnClusterStarts.
 func (r *Logs) setAsideSplitOffs() {
 	clusters, order := r.collectClusterEvidence()
 	if len(order) == 0 {

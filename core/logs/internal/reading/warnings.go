@@ -57,7 +57,7 @@ func (t *TemplateCount) Add(lines *Template, count int, places []Position) {
 	t.Positions = append(t.Positions, places[:min(len(places), positionsMax-len(t.Positions))]...)
 }
 
-// Position identifies a line by its index in Logs.Files and its Record.Line.
+// Position identifies a line by its file's index in Logs.Files and by its Record.Line.
 type Position struct{ File, Line int }
 
 // Origin is the file and the stream of a line. For a stray line, Stream is NoStream.
@@ -76,7 +76,7 @@ type warningStore struct {
 	Templates []*Template // the templates that facts refer to; fact.Fact.Template is the index plus 1
 	numbers   map[string]uint16
 	Counts    map[countKey]*TemplateCount // the counts of lines that no known cause can explain
-	Dropped   map[Origin]int              // the number of lines whose entries were evicted from counts
+	Dropped   map[Origin]int              // the number of lines whose entries were evicted from Counts
 
 	key                 []byte // the template key of the current line; see setCurrent
 	message, errorWords [][]byte

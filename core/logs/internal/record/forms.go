@@ -5,8 +5,8 @@ import (
 	"errors"
 )
 
-// NoLog is the error for a file that is recognised as something other than a log, such as etcd's database. Skipping
-// such a file loses no log lines. The string says what the file is.
+// NoLog is the error for a file that is recognised as something other than a log, such as etcd's database. Such a file
+// doesn't count as a log that could not be read. The string says what the file is.
 type NoLog string
 
 func (n NoLog) Error() string { return "it is not a log, but " + string(n) }
@@ -57,8 +57,8 @@ func fileTypeOf(head []byte) *fileType {
 }
 
 // MayBeLog reports whether a file that begins with head is text, or has a type that Walk recognises. Control characters
-// mark a file as binary, except for NUL bytes: logrotate leaves those at the start of a log when it truncates a file
-// that is in use.
+// other than white space, backspace, escape and NUL mark a file as binary. NUL bytes are allowed because logrotate
+// leaves them at the start of a log when it truncates a file that is in use.
 func MayBeLog(head []byte) bool {
 	if fileTypeOf(head) != nil || bytes.HasPrefix(head, []byte("\xff\xfe")) || bytes.HasPrefix(head, []byte("\xfe\xff")) {
 		return true

@@ -256,7 +256,7 @@ func (p *paste) restoreSpaces(l *line) {
 	}
 	from := 0
 	for _, next := range p.joined {
-		if from > 0 || l.start == 0 { // Don't measure a prefix, which may have been added after wrapping.
+		if from > 0 || l.start == 0 { // Skip a first part with a prefix, which may have been added after wrapping.
 			n := measure(l.text[from:next.from])
 			p.maxWidths = [2]int{max(p.maxWidths[0], n[0]), max(p.maxWidths[1], n[1])}
 		}
