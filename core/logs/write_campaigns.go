@@ -33,7 +33,7 @@ func (w *reportWriter) describeCampaign(c *analysis.Campaign) description {
 	for _, s := range c.Silences {
 		proofs = append(proofs, s.Line)
 	}
-	peers, reasons := c.PeersBy()
+	peers, reasons := c.PeersByReason()
 	clauses := analysis.Map(reasons, func(r analysis.SilenceReason) string { return w.ListPeers(peers[r]) + " " + silencePhrases[r] })
 	result := fmt.Sprintf("could not win an election in %d attempts", len(c.Attempts))
 	switch {

@@ -52,7 +52,7 @@ const listedEventsMax = 4
 
 // missingParts returns the sentences for Report.Unknown that apply if the logs show no leader.
 func (w *reportWriter) missingParts() (all []string) {
-	if len(w.Cluster.Leaderships) == 0 && w.Cluster.Current(func(f *analysis.Finding) bool { return f.ID == analysis.IDNoMajority }) == nil {
+	if len(w.Cluster.Leaderships) == 0 && w.Cluster.FirstOngoing(func(f *analysis.Finding) bool { return f.ID == analysis.IDNoMajority }) == nil {
 		all = append(all, "Whether the cluster has a leader. None of the log lines names a leader.")
 	}
 	if len(w.Cluster.Leaderships) == 0 && !w.Cluster.ShowsStart() && w.HasEtcdServer() {

@@ -14,7 +14,7 @@ import (
 // describeLostLeader describes the worst period without a leader, and counts the others.
 func (w *reportWriter) describeLostLeader(g *analysis.LeaderGap) description {
 	d := description{ifMain: w.summariseGap(g)}
-	switch failures := w.Cluster.Failures(); {
+	switch failures := w.Cluster.UnplannedGaps(); {
 	case len(failures) > 1:
 		text := fmt.Sprintf("The cluster lost its leader %s%s.", wording.FormatOccurrences(len(failures)), w.totalLengthClause(failures))
 		d.ifNotMain = []Claim{{Text: text}}

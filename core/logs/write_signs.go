@@ -39,7 +39,7 @@ func (w *reportWriter) describeCause(f *analysis.Finding, known *analysis.KnownC
 	d.ifMain = append(d.ifMain, w.explainCauseEnd(f, known)...)
 	isOtherLine := func(line *fact.Fact) bool { return line.Member == 0 || line.Kind != fact.SlowDisk }
 	hasOwnIncident := f.ID == analysis.IDSlowDisk && !slices.ContainsFunc(f.Lines, isOtherLine) // see slowDiskIncident
-	if !hasOwnIncident && !known.ToldByCampaigns {
+	if !hasOwnIncident && !known.CoveredByCampaigns {
 		d.incident = Incident{When: w.When(f.Lines[0]), Title: strings.TrimPrefix(wording.NamesOf(f.Members)+": "+f.Row.Label, ": "), Claims: append(slices.Clone(d.ifMain), w.claim(f.Lines, "%s.", evidence))}
 		if f.ID == cause.ClusterIDMismatch && !w.Anonymous {
 			d.incident.Claims = append(d.incident.Claims, w.listClusterIDs(f.Lines)...)

@@ -101,7 +101,7 @@ func (w *reportWriter) summariseLeader() []Claim {
 	if w.Cluster.End > 0 {
 		c.Text = fmt.Sprintf("%s became the leader at %s. %s.", r.Leader.Name, w.FormatStart(r), w.describeNoLaterElection(r.Leader))
 	}
-	isBlocked := w.Cluster.Current(func(f *analysis.Finding) bool {
+	isBlocked := w.Cluster.FirstOngoing(func(f *analysis.Finding) bool {
 		return f.Rank == cause.Blocking || f.Rank == cause.Fatal && len(f.Members) == 0
 	}) != nil
 	if !isBlocked && w.Cluster.ShowsMajority() {

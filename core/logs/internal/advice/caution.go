@@ -24,7 +24,7 @@ const compareMembers = " Once writes pause, `etcdctl endpoint hashkv -w json --c
 func (w *adviser) addCaution() {
 	kept := analysis.Filter(w.members(), func(m *analysis.Member) bool { return !isLost(m, w.plan.lost) })
 	empty := analysis.Filter(kept, w.hasStartedEmpty)
-	hasFailed := w.Cluster.Current(func(f *analysis.Finding) bool { return f.Rank == cause.Fatal || f.ID == analysis.IDForcedRestart }) != nil
+	hasFailed := w.Cluster.FirstOngoing(func(f *analysis.Finding) bool { return f.Rank == cause.Fatal || f.ID == analysis.IDForcedRestart }) != nil
 	start := slices.IndexFunc(w.steps, func(s Step) bool { return strings.Contains(s.Text, cause.Caution) })
 	mayStart := (hasFailed || start >= 0) && w.plan.repair != Replace // That repair begins with its own check.
 	isAlone := len(w.Cluster.Members) == 1 && len(w.Cluster.ProvenVoters()) == 1

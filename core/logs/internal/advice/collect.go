@@ -50,11 +50,11 @@ func (w *adviser) missingLines() string {
 	switch {
 	case w.Cluster.OpenGap() != nil && w.Cluster.OpenGap().IsOneSided():
 		text = fmt.Sprintf("Add %s for the same time period. That will show whether the cluster still had a leader.", logsOf)
-	case len(others) > 0 && slices.ContainsFunc(w.Cluster.Failures(), unclear):
+	case len(others) > 0 && slices.ContainsFunc(w.Cluster.UnplannedGaps(), unclear):
 		text = fmt.Sprintf("Add %s for the same time period. That will show why the cluster had no leader, and for how long.", logsOf)
-	case slices.ContainsFunc(w.Cluster.Failures(), func(g *analysis.LeaderGap) bool { return g.Cause == analysis.CauseUnknown }):
+	case slices.ContainsFunc(w.Cluster.UnplannedGaps(), func(g *analysis.LeaderGap) bool { return g.Cause == analysis.CauseUnknown }):
 		text = "Add more of the former leader's log. The lines provided do not show why it lost its leadership."
-	case w.Cluster.Current(func(f *analysis.Finding) bool {
+	case w.Cluster.FirstOngoing(func(f *analysis.Finding) bool {
 		return f.Main && (f.Row != nil && f.Rank == cause.Fatal || f.ID == analysis.IDAddedMember)
 	}) != nil:
 		return ""

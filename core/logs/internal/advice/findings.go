@@ -163,7 +163,7 @@ var silenceRemedies = map[analysis.SilenceReason]Step{
 }
 
 func (w *adviser) campaignRemedy(c *analysis.Campaign) (all []Step) {
-	peers, reasons := c.PeersBy()
+	peers, reasons := c.PeersByReason()
 	if len(reasons) == 0 {
 		return []Step{{Text: "Check that the other members are running and reachable. A quorum needs more than half of the voters." + cause.Caution, general: cause.CheckMembers}}
 	}

@@ -48,7 +48,7 @@ func decide(cluster *analysis.Cluster) plan {
 		return plan{} // Other programs have procedures of their own.
 	}
 	lost := serversWithLostData(cluster)
-	if cluster.Has(func(f *analysis.Finding) bool { return showsDivergedData(cluster, f) }) || hasForcedOutMajority(cluster) {
+	if cluster.HasOngoing(func(f *analysis.Finding) bool { return showsDivergedData(cluster, f) }) || hasForcedOutMajority(cluster) {
 		return plan{needsRecovery: true, lost: lost}
 	}
 	if len(lost) > 0 && !cluster.IsMixed() {
@@ -188,12 +188,12 @@ func planAddAgain(cluster *analysis.Cluster) plan {
 // had not yet saved as committed. And after any restart without a quorum, it can't provide a status or a backup.
 func planForce(cluster *analysis.Cluster, added *analysis.Member) plan {
 	isOutOfReach := slices.ContainsFunc(cluster.Campaigns, func(c *analysis.Campaign) bool {
-		peers, _ := c.PeersBy()
+		peers, _ := c.PeersByReason()
 		return !c.Ended && slices.Contains(slices.Concat(peers[analysis.SilenceTimedOut], peers[analysis.SilenceObstacle]), added.ID)
 	})
 	isOfFirstVoter := func(a *analysis.Absence) bool { return a.Member != added }
 	hasStopped := slices.ContainsFunc(cluster.AbsencesStartingIn(cluster.MembershipAt(cluster.End).At, cluster.End), isOfFirstVoter)
-	mayRun := added.HasLog || !isOutOfReach || cluster.Has(func(f *analysis.Finding) bool { return f.Row != nil && f.Row.IsAboutCallers() })
+	mayRun := added.HasLog || !isOutOfReach || cluster.HasOngoing(func(f *analysis.Finding) bool { return f.Row != nil && f.Row.IsAboutCallers() })
 	if mayRun || hasStopped || isManaged(cluster) || len(cluster.ProvenVoters()) != 2 {
 		return plan{}
 	}

@@ -21,7 +21,7 @@ func (w *adviser) stopAdvice() []Step {
 	var stopped []*analysis.Member
 	for _, a := range w.Cluster.Absences {
 		hasReason := w.Cluster.IsPlanned(a) || w.Cluster.IsStopExplained(a.Member) || w.Cluster.OwnClusterStartDuring(a) != nil
-		hasReason = hasReason || w.Cluster.Has(func(f *analysis.Finding) bool { return f.ID == analysis.IDAddedMember && f.Members[0] == a.Member })
+		hasReason = hasReason || w.Cluster.HasOngoing(func(f *analysis.Finding) bool { return f.ID == analysis.IDAddedMember && f.Members[0] == a.Member })
 		if a.IsUnaccounted() && !hasReason && !slices.Contains(stopped, a.Member) {
 			stopped = append(stopped, a.Member)
 		}
@@ -58,11 +58,11 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 	hasRemedy := func(f *analysis.Finding) bool {
 		return f.Main && (f.ID == analysis.IDAddedMember || f.IsObstacle() && f.Rank != cause.Client)
 	}
-	if w.Cluster.Has(hasRemedy) && w.plan.repair != Replace {
+	if w.Cluster.HasOngoing(hasRemedy) && w.plan.repair != Replace {
 		return nil
 	}
 	var missing []*analysis.Member
-	hasCampaignAdvice := w.Cluster.Has(func(f *analysis.Finding) bool { return f.Main && f.IsCampaign() })
+	hasCampaignAdvice := w.Cluster.HasOngoing(func(f *analysis.Finding) bool { return f.Main && f.IsCampaign() })
 	for _, a := range w.Cluster.LastAbsences() {
 		needsOwnStep := !hasCampaignAdvice || a.Last != nil && !a.TimedOut()
 		canStart := !w.Cluster.CannotRun(a.Member) && !isLost(a.Member, w.plan.lost)

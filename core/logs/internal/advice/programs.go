@@ -39,7 +39,7 @@ func (w *adviser) otherProgramAdvice() (all []Step) {
 			return all
 		}
 	}
-	if _, open := w.Cluster.CountCampaigns(); open > 0 || len(w.Cluster.Failures()) > 0 || len(w.Cluster.MissingMembers()) > 0 {
+	if _, open := w.Cluster.CountCampaigns(); open > 0 || len(w.Cluster.UnplannedGaps()) > 0 || len(w.Cluster.MissingMembers()) > 0 {
 		all = append(all, Step{general: cause.CheckMembers})
 	}
 	return all

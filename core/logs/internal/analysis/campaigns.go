@@ -238,8 +238,8 @@ func (s Silence) Reason() SilenceReason {
 	return SilenceUnknown
 }
 
-// PeersBy returns the peers that did not vote for the candidate, by reason, and those reasons in order.
-func (c *Campaign) PeersBy() (peers map[SilenceReason][]fact.ID, reasons []SilenceReason) {
+// PeersByReason returns the peers that did not vote for the candidate, by reason, and those reasons in order.
+func (c *Campaign) PeersByReason() (peers map[SilenceReason][]fact.ID, reasons []SilenceReason) {
 	peers = map[SilenceReason][]fact.ID{}
 	for _, s := range c.Silences {
 		if reason := s.Reason(); reason != SilenceVoted {

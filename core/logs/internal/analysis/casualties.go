@@ -103,7 +103,7 @@ func isReportedDownDuring(m *Member, p *reading.Process) bool {
 // isStillDown reports whether the server of a failed process has neither run again nor been replaced, as far as the
 // logs show.
 func isStillDown(an *Cluster, p *reading.Process) bool {
-	isCurrent := an.Has(func(f *Finding) bool { return f.Row == p.Cause.Cause() })
+	isCurrent := an.HasOngoing(func(f *Finding) bool { return f.Row == p.Cause.Cause() })
 	if !isCurrent || hasRestarted(an, []*fact.Fact{p.Cause}) || hasLaterProcess(an, p) {
 		return false
 	}

@@ -161,22 +161,22 @@ func (f *Finding) IsObstacle() bool { return f.Row != nil && f.Row.Peers == caus
 // IsCampaign reports whether a finding is about a member that gets no majority.
 func (f *Finding) IsCampaign() bool { return f.ID == IDNoMajority && len(f.Members) > 0 }
 
-// Current returns the first ongoing finding for which fits is true, or nil.
-func (an *Cluster) Current(fits func(*Finding) bool) *Finding {
+// FirstOngoing returns the first ongoing finding for which fits is true, or nil.
+func (an *Cluster) FirstOngoing(fits func(*Finding) bool) *Finding {
 	return First(an.Findings, func(f *Finding) bool { return !f.Over && fits(f) })
 }
 
-// Has reports whether fits is true for an ongoing finding.
-func (an *Cluster) Has(fits func(*Finding) bool) bool { return an.Current(fits) != nil }
+// HasOngoing reports whether fits is true for an ongoing finding.
+func (an *Cluster) HasOngoing(fits func(*Finding) bool) bool { return an.FirstOngoing(fits) != nil }
 
 // LacksMajority reports whether the logs show that the cluster has no majority when they end.
 func (an *Cluster) LacksMajority() bool {
-	return an.Has((*Finding).IsCampaign) || len(an.Members) > 1 && an.SpareVotersAt(an.End) < 0
+	return an.HasOngoing((*Finding).IsCampaign) || len(an.Members) > 1 && an.SpareVotersAt(an.End) < 0
 }
 
 // CannotRun reports whether an ongoing finding says why a member exits or fails to start.
 func (an *Cluster) CannotRun(m *Member) bool {
-	return an.Has(func(f *Finding) bool { return f.explainsExit(m) })
+	return an.HasOngoing(func(f *Finding) bool { return f.explainsExit(m) })
 }
 
 // IsStopExplained reports whether a finding says why a member's process ended, even if it runs again.
@@ -187,7 +187,7 @@ func (an *Cluster) IsStopExplained(m *Member) bool {
 // WorkingLeadership returns the leadership that lasts until the logs end, unless a finding casts doubt on it.
 func (an *Cluster) WorkingLeadership() *Leadership {
 	r := an.Final
-	if r == nil || r.Ended != nil || an.CannotRun(r.Leader) || an.Has((*Finding).IsCampaign) {
+	if r == nil || r.Ended != nil || an.CannotRun(r.Leader) || an.HasOngoing((*Finding).IsCampaign) {
 		return nil
 	}
 	return r

@@ -19,7 +19,7 @@ func addQuorumBreakingAddition(an *Cluster) {
 // addCampaigns adds a finding with a *Campaign for each failed campaign. If a known cause, such as a bad certificate,
 // keeps the members from connecting, the finding is marked as a consequence of that cause.
 func addCampaigns(an *Cluster) {
-	obstacle := an.Current((*Finding).IsObstacle)
+	obstacle := an.FirstOngoing((*Finding).IsObstacle)
 	covered := map[fact.ID]periods{}
 	for _, c := range an.Campaigns {
 		g := an.GapAt(c.Attempts[len(c.Attempts)-1].At)
@@ -48,7 +48,7 @@ func addCampaigns(an *Cluster) {
 	isUncovered := func(l *fact.Fact) bool { return l.Peer == 0 || !covered[l.Member].contain(an.TimeOf(l)) }
 	for _, f := range an.Findings {
 		if f.Row != nil && f.Row.Peers == cause.Silent && !slices.ContainsFunc(f.Lines, isUncovered) {
-			f.isConsequence, f.Details.(*KnownCause).ToldByCampaigns = true, true
+			f.isConsequence, f.Details.(*KnownCause).CoveredByCampaigns = true, true
 		}
 	}
 }

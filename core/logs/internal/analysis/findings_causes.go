@@ -24,8 +24,8 @@ type KnownCause struct {
 	Moved      *Member // the member whose peer URL differs from its registered one; may be nil
 	IsStranger bool    // the failed connections came from outside the cluster
 
-	Blocked         []*Campaign // the campaigns that fail because of this cause
-	ToldByCampaigns bool        // the lines are about unreachable peers that a campaign already reports
+	Blocked            []*Campaign // the campaigns that fail because of this cause
+	CoveredByCampaigns bool        // the lines are about unreachable peers that a campaign already reports
 }
 
 // addKnownCauses adds a finding for each row of the table of causes that some line shows, in the table's order.
@@ -39,7 +39,7 @@ func addKnownCauses(an *Cluster) {
 	for _, row := range slices.Sorted(maps.Keys(byRow)) {
 		slices.SortStableFunc(byRow[row], func(a, b *fact.Fact) int { return cmp.Compare(an.TimeOf(a), an.TimeOf(b)) })
 		found := causeFinding(an, byRow[row])
-		if an.Has(func(earlier *Finding) bool { return areSameProblem(an, earlier, found) }) {
+		if an.HasOngoing(func(earlier *Finding) bool { return areSameProblem(an, earlier, found) }) {
 			found.Rank, found.isConsequence = cause.Symptom, true
 		}
 		addFinding(an, found)

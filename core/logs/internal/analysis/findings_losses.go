@@ -17,7 +17,7 @@ var gapIDs = [...]string{
 // addLostLeaders adds a finding with the worst *LeaderGap: the ongoing one, or else the longest. If other gaps had
 // different causes, it adds a finding without details for each cause, so that its id appears in Cluster.Causes.
 func addLostLeaders(an *Cluster) {
-	failures := an.Failures()
+	failures := an.UnplannedGaps()
 	if len(failures) == 0 {
 		return
 	}
@@ -44,11 +44,11 @@ func isAccountedFor(an *Cluster, g *LeaderGap, isRepeated bool) bool {
 		stop := g.Absences[0]
 		keepsFailing := an.CannotRun(g.Before.Leader) && (g.After == nil || stop.Failed() || isRepeated)
 		isRestart := g.After != nil && stop.Ending == EndSignal
-		return keepsFailing || isRestart && an.Has(func(f *Finding) bool { return f.Rank <= cause.Blocking })
+		return keepsFailing || isRestart && an.HasOngoing(func(f *Finding) bool { return f.Rank <= cause.Blocking })
 	case an.FollowsAddition(g):
 		return true
 	case g.After == nil && len(g.Decisive) == 0 && slices.Contains([]GapCause{CauseNoQuorum, CauseUnknown, CauseUnreachable}, g.Cause):
-		return an.Has(func(f *Finding) bool { return f.ID == IDNoMajority })
+		return an.HasOngoing(func(f *Finding) bool { return f.ID == IDNoMajority })
 	}
 	return false
 }

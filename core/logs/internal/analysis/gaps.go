@@ -102,8 +102,8 @@ func leftAfter(an *Cluster, m *Member, at record.Time) bool {
 	return slices.ContainsFunc(an.Absences, func(a *Absence) bool { return a.Member == m && (!a.Returned || a.From >= at && !a.TimedOut()) })
 }
 
-// Failures returns the periods without a working leader that were not planned.
-func (an *Cluster) Failures() []*LeaderGap {
+// UnplannedGaps returns the periods without a working leader that were not planned.
+func (an *Cluster) UnplannedGaps() []*LeaderGap {
 	return slices.DeleteFunc(slices.Clone(an.Gaps), func(g *LeaderGap) bool { return g.Cause == CauseTransfer || g.Planned || an.FollowsRemoval(g) })
 }
 

@@ -51,7 +51,7 @@ type dataLoss struct {
 
 // addRollback adds a finding with a *Rollback if any member restarted with less data than it had before.
 func addRollback(an *Cluster) {
-	if an.Group().Program != record.Etcd || an.Has(func(f *Finding) bool { return f.ID == IDPartlyRestored || f.ID == IDNewCluster }) {
+	if an.Group().Program != record.Etcd || an.HasOngoing(func(f *Finding) bool { return f.ID == IDPartlyRestored || f.ID == IDNewCluster }) {
 		return
 	}
 	all := findDataLosses(an)
