@@ -70,7 +70,7 @@ func (p *page) onPopState() {
 		if !isKnown && fragment != "" {
 			p.update(app.OpenLink{Fragment: fragment})
 		} else if isKnown || !isInIframe() {
-			p.update(app.Return(entry.Location))
+			p.update(app.HistoryNavigated(entry.Location))
 		}
 	})
 }

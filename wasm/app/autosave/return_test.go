@@ -49,7 +49,7 @@ func TestReturningToARunMakesNoCopy(t *testing.T) {
 		"a lesson and Back": func(x *pagetest.Tab) *pagetest.Tab {
 			at := x.Navigation.Location()
 			x.Act(action.OpenLesson, "one-copy")
-			x.Send(app.Return(at))
+			x.Send(app.HistoryNavigated(at))
 			return x
 		},
 		"a lesson and Play": func(x *pagetest.Tab) *pagetest.Tab {

@@ -29,7 +29,7 @@ func TestBackAndReloadResumeAnExperimentButALinkShowsItsStep(t *testing.T) {
 
 	x.Act(action.GoToFreePlay)
 	x.Course.Lessons = nil // as after a reload in free play
-	x.Send(app.Return(at))
+	x.Send(app.HistoryNavigated(at))
 	require.True(t, x.Navigation.IsLoading())
 	x.Send(app.FileFetched{Path: web.LessonsIndex, Content: pagetest.AsJSON(t, pagetest.CourseLessons)})
 	require.Equal(t, experiment, x.TraceHash())
@@ -39,7 +39,7 @@ func TestBackAndReloadResumeAnExperimentButALinkShowsItsStep(t *testing.T) {
 func TestPlayFindsTheRunHoweverItWasLeft(t *testing.T) {
 	t.Parallel()
 	for name, way := range map[string]app.Msg{
-		"Back to the introduction": app.Return{Page: intro.Link},
+		"Back to the introduction": app.HistoryNavigated{Page: intro.Link},
 		"the home page":            app.Act{ID: action.GoHome},
 		"a link":                   app.OpenLink{Fragment: "lesson.a-write.3"},
 		"the palette":              app.Act{ID: action.OpenLesson, Arg: "a-write"},
@@ -103,7 +103,7 @@ func TestBackToAChallengeKeepsItsLaterMoves(t *testing.T) {
 		places = append(places, x.Navigation.Location())
 	}
 	x.Browser.SlowLocks = true // The earlier attempt is still saved.
-	x.Send(app.Return(places[0]))
+	x.Send(app.HistoryNavigated(places[0]))
 	require.Equal(t, 2, x.Challenges.Attempt().Count)
 }
 
@@ -115,7 +115,7 @@ func TestReloadAfterAFailedListReturnsToTheExperiment(t *testing.T) {
 	old.Close()
 	x := b.Open(t, "", "", pagetest.WithoutMotion)
 	x.Course.Lessons = nil
-	x.Send(app.Return(old.Navigation.Location()))
+	x.Send(app.HistoryNavigated(old.Navigation.Location()))
 	x.Send(app.FileFetched{Path: web.LessonsIndex, Error: "offline"})
 	require.True(t, x.Navigation.IsLoading(), "the address stays")
 	x.Act(action.ReloadLink)

@@ -44,7 +44,7 @@ func TestALessonEndsInItsChallengeAndThePathGoesOn(t *testing.T) {
 	require.Contains(t, state["link"], "https://example.org/#result1.")
 	require.Equal(t, action.Invocation{ID: action.OpenLesson, Arg: second.Name}, m.Course.NextLinks(first.Challenge)[0].Invocation)
 
-	require.NoError(t, m.Update(app.Return(end)))
+	require.NoError(t, m.Update(app.HistoryNavigated(end)))
 	require.NoError(t, m.Update(app.RunReturned{Entry: autosave.Entry{ID: end.Run}}))
 	require.Equal(t, action.OpenNextLesson, m.Lessons.ForwardAction(), "the challenge is solved")
 	require.Empty(t, m.Notices.Current.Text)

@@ -78,10 +78,10 @@ func TestPointingAtAStopHighlightsItInTheStoryAndOnTheStrip(t *testing.T) {
 		return items
 	}
 	require.Empty(t, pointed("story-item"))
-	require.NoError(t, m.Update(app.PointAtStop(timeline.ParseItems("2-2"))))
+	require.NoError(t, m.Update(app.PointAtStoryItems(timeline.ParseItems("2-2"))))
 	require.Equal(t, []string{"2-2"}, pointed("story-item"))
 	require.Equal(t, []string{"2-3"}, pointed("strip.stop"), "the crash and the restart share a stop")
-	require.NoError(t, m.Update(app.PointAtStop(timeline.ParseItems("2-3"))))
+	require.NoError(t, m.Update(app.PointAtStoryItems(timeline.ParseItems("2-3"))))
 	require.Equal(t, []string{"2-2", "3-3"}, pointed("story-item"))
 }
 
