@@ -8,9 +8,9 @@ import (
 	"glassraft/wasm/source/mirror"
 )
 
-// WayActions returns the actions that open the course page, a challenge or free play, and the course page's own
+// CourseAndPlayActions returns the actions that open the course page, a challenge or free play, and the course page's own
 // actions.
-func (m *Model) WayActions() []action.Action {
+func (m *Model) CourseAndPlayActions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.ListLessons, Label: "Lessons", Key: "g", Help: "Learn Raft in short guided runs, from the first election to famous failures",
