@@ -14,7 +14,7 @@ func TestAnOldTabLowersTheStoredPlaceOnlyByGoingBack(t *testing.T) {
 	b := pagetest.NewBrowser()
 	open := func() *pagetest.Tab { return b.Open(t, "", "lesson.first-election", pagetest.WithoutMotion) }
 	old, other := open(), open()
-	place := func() int { return other.Settings.StoredPlace("first-election").Step }
+	place := func() int { return other.Settings.StoredProgress("first-election").Step }
 	other.Act(action.LessonGoTo, "8")
 	require.Equal(t, 8, place())
 
