@@ -48,7 +48,7 @@ func (m *Model) OpenLink(fragment string) error {
 		return say.Error("{failure}. {problem} Correct the link, or ask for it again", link.ErrBroken, err)
 	}
 	text, point := formatLogs(q, " ", "\n"), OwnLogs
-	for _, p := range Points {
+	for _, p := range StartingPoints {
 		if p.logs == text {
 			point = p.Name
 		}

@@ -15,15 +15,15 @@ const (
 	OwnLogs    = "own"
 )
 
-// Point is a starting point for a new cluster.
-type Point struct {
+// StartingPoint is a starting point for a new cluster.
+type StartingPoint struct {
 	Name        string
 	Label, Help say.Text
 	logs        string // the logs of a figure; "" for the other starting points
 }
 
-// Points has all starting points.
-var Points = []Point{
+// StartingPoints has all starting points.
+var StartingPoints = []StartingPoint{
 	{Name: Empty, Label: "Empty", Help: "Start before the first election"},
 	{Name: WithLeader, Label: "With a leader", Help: "Start after S1 has won the first election"},
 	{Name: Figure7, Label: "Figure 7", Help: "Start from the paper’s logs with missing and extra entries", logs: figure7},
@@ -45,10 +45,10 @@ const figure8 = `1 2 4
 1
 1 3`
 
-// Places returns a palette item for each starting point.
-func Places() []dispatch.Match {
-	places := make([]dispatch.Match, len(Points))
-	for i, p := range Points {
+// PaletteItems returns a palette item for each starting point.
+func PaletteItems() []dispatch.Match {
+	places := make([]dispatch.Match, len(StartingPoints))
+	for i, p := range StartingPoints {
 		places[i] = dispatch.Match{
 			Action: action.Action{ID: action.NewCluster, Label: say.Fill("New cluster: {start}", p.Label), Help: p.Help},
 			Arg:    p.Name,
