@@ -17,7 +17,7 @@ func drawChallengeShareDialog(b *ui.Builder, m *app.Model) {
 		sharedraw.Links(b, m, !sharesResult(m))
 		code := say.Fill("The challenge’s code is {code}. The table of grades shows it too.", m.Challenges.Attempt().Challenge.Code())
 		b.Text("card", "share.challenge.code", "p", code, "class", "hint", "title", challengeCodeHelp, "data-testid", "share-challenge-code")
-		sharedraw.Ways(b, m)
+		sharedraw.Options(b, m)
 		if ui.IsEnabled(m, action.SaveResult) && !m.Author.PlaysDraft() && !sharesResult(m) {
 			drawOwnResult(b, "card", "card.result", m)
 		}
