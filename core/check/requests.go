@@ -19,7 +19,7 @@ type OwnCopy struct {
 func (c *Checker) StatusOf(cluster *core.Cluster, handle core.HandleID) Status {
 	a := c.ledger.Last(c.ledger.Attempt(handle))
 	s := c.statusOf(cluster, a)
-	s.Node = c.ledger.Reply(a).Handle.Node
+	s.Node = c.ledger.MostInformative(a).Handle.Node
 	if a.Client != 0 && (s.Outcome != core.Pending || s.Dropped) { // A simulated client may try again.
 		s.Outcome, s.Dropped = a.ClientOutcome, false
 	}
@@ -45,7 +45,7 @@ func (c *Checker) Unanswered(node *core.Node, kind core.EventKind) (list []core.
 			continue
 		}
 		a := c.ledger.Last(c.ledger.Attempt(h.ID))
-		if a.Retries == 0 || c.ledger.Reply(a).Handle == h.ID {
+		if a.Retries == 0 || c.ledger.MostInformative(a).Handle == h.ID {
 			list = append(list, a.Handle)
 		}
 	}

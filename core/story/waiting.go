@@ -100,7 +100,7 @@ func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 		return say.Join(but, pick(entry.Applied, "it is committed", ""), frozenText(at))
 	case ledger.Deposed:
 		return say.Fill("it came before {node}’s first commit, so the library keeps it until {node} leads again", at.ID())
-	case ledger.NoNews:
+	case ledger.CutOffFromLeader:
 		if n.losses.lost[entry.Leader].Has(at.ID()) {
 			return say.Join(but, say.Text("it is committed"), say.Fill("messages from {leader} were lost", entry.Leader))
 		}
@@ -172,7 +172,7 @@ func (n *Narrator) tellOverdueRequests() {
 }
 
 func (n *Narrator) tellOverdue(r *request, a ledger.Attempt) {
-	if n.ledger.Reply(a).Result.Outcome != core.Pending {
+	if n.ledger.MostInformative(a).Result.Outcome != core.Pending {
 		return
 	}
 	what := fate{one: "{request} is still waiting at {node}", many: "{requests} are still waiting at {node}", value: r.id.Node.String()}
