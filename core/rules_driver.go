@@ -136,7 +136,7 @@ func (n *Node) prepareAppend(m *raftpb.Message) *raftpb.Message {
 		end := m.Entries[len(m.Entries)-1]
 		if !conflicts && end.GetIndex() < last {
 			n.emit(RuleIgnored{Node: n.id, Rule: RuleConflictOnlyCut, Index: Index(end.GetIndex())})
-			n.internals.CutAfter(end)
+			n.internals.TruncateAfter(end)
 		}
 	}
 	return m

@@ -34,9 +34,9 @@ func (a Accessor) Term(index uint64) uint64 {
 	return term
 }
 
-// CutAfter truncates raft's log after the entry e. It marks e as unstable, so that writing e again truncates the log on
+// TruncateAfter truncates raft's log after the entry e. It marks e as unstable, so that writing e again truncates the log on
 // disk too.
-func (a Accessor) CutAfter(e *raftpb.Entry) {
+func (a Accessor) TruncateAfter(e *raftpb.Entry) {
 	u, index := &a.raft.raftLog.unstable, e.GetIndex()
 	u.offset, u.offsetInProgress = min(u.offset, index), min(u.offsetInProgress, index)
 	u.entries = append(slices.Clip(u.entries[:index-u.offset]), e)
