@@ -32,13 +32,13 @@ func (s ID) Request(command string) string {
 	return "@" + s.Client + "/" + strconv.FormatUint(s.Sequence, 10) + " " + command
 }
 
-// TakesEffectAgain reports whether duplicating a message would cause a request to be executed twice.
-func TakesEffectAgain(m *core.Message) bool {
+// IsUnsafeToDuplicate reports whether duplicating a message would cause a request to be executed twice.
+func IsUnsafeToDuplicate(m *core.Message) bool {
 	return m.Raft.GetType() == raftpb.MsgProp && slices.ContainsFunc(m.Raft.GetEntries(), lacksSession)
 }
 
 // RepeatsRequest reports whether a message is a duplicate for which TakesEffectAgain is true.
-func RepeatsRequest(m *core.Message) bool { return m != nil && m.ID.Copy > 0 && TakesEffectAgain(m) }
+func RepeatsRequest(m *core.Message) bool { return m != nil && m.ID.Copy > 0 && IsUnsafeToDuplicate(m) }
 
 // lacksSession reports whether an entry holds a request without a session.
 func lacksSession(e *raftpb.Entry) bool {

@@ -78,7 +78,7 @@ func (d *Director) nextDelivery() core.Event {
 			if e := d.delay(m); e != nil {
 				return e
 			}
-		case (d.oneIn(d.profile.duplicate) || isSnapshot && d.oneIn(2)) && !session.TakesEffectAgain(m):
+		case (d.oneIn(d.profile.duplicate) || isSnapshot && d.oneIn(2)) && !session.IsUnsafeToDuplicate(m):
 			d.addToPlan(core.Deliver{Msg: m.ID, Now: true})
 			return core.Duplicate{Msg: m.ID}
 		default:
