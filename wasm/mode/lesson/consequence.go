@@ -13,7 +13,7 @@ type consequence struct{ start, end history.EventID }
 
 // showsConsequence reports whether the consequence is playing, or has just played.
 func (s *Mode) showsConsequence() bool {
-	return s.player.LeftScript() && s.latestPlayer().Place() == s.consequence.end
+	return s.player.LeftScript() && s.latestPlayer().HistoryPosition() == s.consequence.end
 }
 
 // ShowsConsequence reports whether the stops and the card on screen describe a consequence instead of a step.
