@@ -18,16 +18,16 @@ func (s *Mode) TableScope() table.Scope {
 	if show, _ := s.latestPlayer().Show(); !p.LeftScript() {
 		scope.ShowsProgress = show.Progress
 	}
-	if p.LeftScript() && !s.lessons.appearance.Presenting || s.lessons.LooksCloser() {
+	if p.LeftScript() && !s.lessons.appearance.Presenting || s.lessons.HasOpenPanel() {
 		scope.Topics = table.AllTopics
 		scope.Topics.Progress = p.Topics().Progress
 	}
 	return scope
 }
 
-// LooksCloser reports whether the reader has opened a panel beside the lesson. It is false in a presentation or a
+// HasOpenPanel reports whether the reader has opened a panel beside the lesson. It is false in a presentation or a
 // preview.
-func (m *Model) LooksCloser() bool {
+func (m *Model) HasOpenPanel() bool {
 	tab := m.panels.Tab
 	isOverview := tab == panels.TabLesson || tab == panels.TabParts
 	return !isOverview && !m.appearance.Presenting && !m.isPreview()
