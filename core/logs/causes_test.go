@@ -45,7 +45,7 @@ func TestCausesAreNamedByEachOfTheirLines(t *testing.T) {
 				require.Equal(t, row.ID, f.Cause().ID, line)
 				reports, err := read(t, []log{{"a.log", line}}).Explain(logs.Options{})
 				require.NoError(t, err, line)
-				if row.Ends {
+				if row.EndsTopic {
 					require.Empty(t, reports[0].Causes, line)
 					require.Contains(t, reports[0].Summary[0].Text, strings.TrimSuffix(row.Says, "."))
 				} else if f.Fault != fact.FaultRefused && f.Fault != fact.FaultClosed {
@@ -66,7 +66,7 @@ func TestCausesAreNamedWithoutTimeAndLevel(t *testing.T) {
 	header := regexp.MustCompile(`^[-0-9]+ [0-9:.]+ [A-Z] \| `)
 	for _, row := range cause.Rows {
 		for line := range strings.Lines(sample(t, "causes/"+row.ID+".log")[0].text) {
-			if bare := header.ReplaceAllString(line, ""); bare != line && !row.Ends {
+			if bare := header.ReplaceAllString(line, ""); bare != line && !row.EndsTopic {
 				reports, err := read(t, []log{{"a.log", bare}}).Explain(logs.Options{})
 				require.NoError(t, err, bare)
 				timed, err := read(t, []log{{"a.log", line}}).Explain(logs.Options{})

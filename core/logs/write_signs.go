@@ -150,7 +150,7 @@ func (w *reportWriter) summariseClearedAlarms() (claims []Claim) {
 		}
 	}
 	for _, f := range slices.Backward(w.Cluster.Signs) {
-		if row := f.Cause(); row.Ends && !covered[row.Topic] {
+		if row := f.Cause(); row.EndsTopic && !covered[row.Topic] {
 			claims, covered[row.Topic] = append(claims, w.explainCleared(f)), true
 		}
 	}

@@ -13,7 +13,7 @@ import (
 func (w *adviser) causeRemedy(f *analysis.Finding, known *analysis.KnownCause) (all []Step) {
 	remedy := f.Row.Remedy
 	isAboutPeer := f.Row.Peers != 0 || f.ID == cause.RemovedPeerCalls
-	isTransient := isAboutPeer || f.Row.Passes || known.Settled != nil
+	isTransient := isAboutPeer || f.Row.EndsWithLeader || known.Settled != nil
 	switch mayRecur := known.OwnRank >= cause.Degraded && !isTransient; {
 	case known.Cleared != nil:
 		remedy = known.Cleared.Cause().Remedy

@@ -32,7 +32,7 @@ type KnownCause struct {
 func addKnownCauses(an *Cluster) {
 	byRow := map[uint16][]*fact.Fact{}
 	for _, f := range an.Signs {
-		if !f.Cause().Ends {
+		if !f.Cause().EndsTopic {
 			byRow[f.Sign] = append(byRow[f.Sign], f)
 		}
 	}

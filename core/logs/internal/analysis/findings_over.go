@@ -30,7 +30,7 @@ func isOver(an *Cluster, lines []*fact.Fact) bool {
 	case row.RaisesAlarm(): // An active alarm is not logged unless a client tries to write.
 		return false
 	}
-	return an.IsOld(lines) || last.Cause().Passes && (hasRestarted(an, lines) || hasFoundLeader(an, lines))
+	return an.IsOld(lines) || last.Cause().EndsWithLeader && (hasRestarted(an, lines) || hasFoundLeader(an, lines))
 }
 
 // IsOld reports whether the log continues long after the last of the lines: for more than quietTimeMin, and more than
@@ -47,7 +47,7 @@ func (an *Cluster) IsOld(lines []*fact.Fact) bool {
 // clearedBy returns a later line that announces the end of the problem, such as a cleared alarm, or nil.
 func clearedBy(an *Cluster, line *fact.Fact) *fact.Fact {
 	return First(an.Signs, func(f *fact.Fact) bool {
-		return f.Cause().Ends && f.Cause().Topic == line.Cause().Topic && an.TimeOf(f) > an.TimeOf(line)
+		return f.Cause().EndsTopic && f.Cause().Topic == line.Cause().Topic && an.TimeOf(f) > an.TimeOf(line)
 	})
 }
 

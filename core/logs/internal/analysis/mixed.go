@@ -26,7 +26,7 @@ func dependsOnWriter(an *Cluster, f *fact.Fact) bool {
 	isUnattributed := an.IsMixed() && f.Member == 0
 	mayBeExplained := an.HidesStops || isUnattributed && hasIncidents
 	switch row := f.Cause(); {
-	case !mayBeExplained || row.Ends:
+	case !mayBeExplained || row.EndsTopic:
 		return false
 	case row.ID == cause.MemberRemoved: // A member that is removed on purpose exits with the same error.
 		return true

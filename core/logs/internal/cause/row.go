@@ -9,19 +9,19 @@ import (
 // With is not empty, one of With. The phrases can be in the line's message, or in its error, alarm, reason or output
 // field.
 type Row struct {
-	ID         string // appears in logs.Report.Causes, so it must never change
-	Label      string // a few words for the chart and for the title of the incident
-	Rank       Rank
-	Topic      Topic
-	Peers      Separation
-	Messages   []Message
-	With       []string // usually errors from Go or the operating system, such as "connection refused"
-	Unless     []string // phrases that rule this row out
-	Info       bool     // etcd logs the message at the info level, so even harmless-looking lines can match
-	Passes     bool     // the problem is over once the member that logged it has found a leader
-	AtStart    bool     // only a process that is starting writes the line
-	ProvesPeer bool     // the line can only result from contact with a running peer
-	Ends       bool     // the line is not a problem, but ends the problems of its Topic; its Remedy replaces theirs
+	ID             string // appears in logs.Report.Causes, so it must never change
+	Label          string // a few words for the chart and for the title of the incident
+	Rank           Rank
+	Topic          Topic
+	Peers          Separation
+	Messages       []Message
+	With           []string // usually errors from Go or the operating system, such as "connection refused"
+	Unless         []string // phrases that rule this row out
+	Info           bool     // etcd logs the message at the info level, so even harmless-looking lines can match
+	EndsWithLeader bool     // the problem is over once the member that logged it has found a leader
+	AtStart        bool     // only a process that is starting writes the line
+	ProvesPeer     bool     // the line can only result from contact with a running peer
+	EndsTopic      bool     // the line is not a problem, but ends the problems of its Topic; its Remedy replaces theirs
 
 	// Says describes the problem in one sentence in the past tense, which must be true even if only one line matched.
 	// {member} is replaced with the members that wrote the lines, {peer} with the peers that the lines are about, and

@@ -195,7 +195,7 @@ var dataRows = []Row{
 		MayNeed:  ReplaceDiffering,
 	},
 	{
-		ID: "corruption-alarm-cleared", Label: "CORRUPT alarm cleared", Rank: Symptom, Topic: corruption, Info: true, Ends: true,
+		ID: "corruption-alarm-cleared", Label: "CORRUPT alarm cleared", Rank: Symptom, Topic: corruption, Info: true, EndsTopic: true,
 		Messages: []Message{{"3.3-3.5", "alarm disarmed"}},
 		With:     []string{"CORRUPT"},
 		Says:     "Someone cleared the CORRUPT alarm.",
@@ -213,7 +213,7 @@ var dataRows = []Row{
 		MayNeed: MakeRoom,
 	},
 	{
-		ID: "space-alarm-cleared", Label: "NOSPACE alarm cleared", Rank: Symptom, Topic: quota, Info: true, Ends: true,
+		ID: "space-alarm-cleared", Label: "NOSPACE alarm cleared", Rank: Symptom, Topic: quota, Info: true, EndsTopic: true,
 		Messages: []Message{{"3.0-3.5", "alarm disarmed"}},
 		With:     []string{"NOSPACE"},
 		Says:     "Someone cleared the NOSPACE alarm.",

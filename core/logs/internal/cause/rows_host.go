@@ -122,7 +122,7 @@ var hostRows = []Row{
 		Remedy:   []Step{findSecondProcess},
 	},
 	{
-		ID: "database-slow-to-open", Label: "database slow to open", Rank: Degraded, Info: true, Passes: true,
+		ID: "database-slow-to-open", Label: "database slow to open", Rank: Degraded, Info: true, EndsWithLeader: true,
 		Messages: []Message{{"3.4-3.7", "db file is flocked by another process"}, {"3.1-3.4", "another etcd process is using <*> and holds the file lock"}},
 		Says:     "{member} waited more than 10 s for the database file, which was locked by another process or slow to load.",
 		Remedy: []Step{

@@ -139,7 +139,7 @@ var memberRows = []Row{
 		},
 	},
 	{
-		ID: "server-not-a-member", Label: "server not a member", Rank: Blocking, Info: true, Passes: true,
+		ID: "server-not-a-member", Label: "server not a member", Rank: Blocking, Info: true, EndsWithLeader: true,
 		Messages: []Message{{"", "not a member of the etcd cluster"}},
 		Says:     "The k3s or RKE2 server did not find its own name and address in the member list.",
 		Remedy:   []Step{{Text: "Compare the member that the log message expects with the members that it lists as found. Usually the host's address has changed. Give the host its old address back, or set `--node-ip` to the old address."}},

@@ -12,14 +12,14 @@ var (
 // error in the same line wins.
 var symptomRows = []Row{
 	{
-		ID: "not-published", Label: "could not register", Rank: Symptom, Topic: availability, Passes: true,
+		ID: "not-published", Label: "could not register", Rank: Symptom, Topic: availability, EndsWithLeader: true,
 		Messages: []Message{{"3.4-3.7", "failed to publish local member to cluster through raft"}, {"3.0-3.4", "publish error"}},
 		Unless:   []string{"request cancelled", "server stopped"},
 		Says:     "{member} could not register with the cluster after starting, which usually means that a majority of the members could not be reached.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
-		ID: "no-leader", Label: "no leader", Rank: Symptom, Topic: availability, Passes: true,
+		ID: "no-leader", Label: "no leader", Rank: Symptom, Topic: availability, EndsWithLeader: true,
 		Messages: []Message{
 			{"3.0-3.7", "etcdserver: no leader"}, {"3.5-3.7", "serving /health false; no leader"}, {"3.2-3.4", "health error; no leader"},
 			{"3.0-3.7", "no leader at term <*>; dropping"},
@@ -28,13 +28,13 @@ var symptomRows = []Row{
 		Remedy: []Step{checkMajority},
 	},
 	{
-		ID: "leader-changed", Label: "leader changed", Rank: Symptom, Topic: availability, Passes: true,
+		ID: "leader-changed", Label: "leader changed", Rank: Symptom, Topic: availability, EndsWithLeader: true,
 		Messages: []Message{{"3.3-3.7", "etcdserver: leader changed"}, {"3.0-3.7", "possibly due to previous leader failure"}},
 		Says:     "A request failed around the time of a leader change.",
 		Remedy:   []Step{{Text: "Collect the logs of all members for the same time period. These logs show why the leader changed. After a planned restart, the client only needs to retry.", Docs: "op-guide/failures/#leader-failure", General: "Collect the logs of all members for the same time period. These logs show why the leader changed."}},
 	},
 	{
-		ID: "slow-read-index", Label: "slow reads", Rank: Symptom, Topic: availability, Passes: true,
+		ID: "slow-read-index", Label: "slow reads", Rank: Symptom, Topic: availability, EndsWithLeader: true,
 		Messages: []Message{
 			{"3.4-3.7", "waiting for ReadIndex response took too long"}, {"3.1-3.7", "timed out waiting for read index response"},
 			{"3.1-3.7", "ignored out-of-date read index response"},
@@ -43,21 +43,21 @@ var symptomRows = []Row{
 		Remedy: []Step{checkMajority, checkSpeed},
 	},
 	{
-		ID: "request-timed-out", Label: "request timed out", Rank: Symptom, Topic: availability, Passes: true,
+		ID: "request-timed-out", Label: "request timed out", Rank: Symptom, Topic: availability, EndsWithLeader: true,
 		Messages: []Message{{"3.0-3.7", "etcdserver: request timed out"}},
 		Says:     "A request timed out in etcd, which usually means that there was no quorum or that a disk was slow.",
 		Neutral:  "A request timed out, which usually means that there was no quorum or that a disk was slow.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
-		ID: "request-abandoned", Label: "request abandoned", Rank: Symptom, Topic: availability, Passes: true,
+		ID: "request-abandoned", Label: "request abandoned", Rank: Symptom, Topic: availability, EndsWithLeader: true,
 		Messages: []Message{{"3.4-3.7", "apply request took too long"}, {"3.1-3.4", "took too long (<took>) to execute"}},
 		With:     []string{"context canceled", "deadline exceeded"},
 		Says:     "A request to {member} was abandoned after waiting {took} for a response.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
-		ID: "health-check-failed", Label: "health check failed", Rank: Symptom, Topic: availability, Passes: true,
+		ID: "health-check-failed", Label: "health check failed", Rank: Symptom, Topic: availability, EndsWithLeader: true,
 		Messages: []Message{{"3.4-3.7", "serving /health false"}, {"3.2-3.7", "health error"}, {"3.4-3.7", "Health check error"}},
 		Says:     "A health check on {member} failed.",
 		Remedy:   []Step{checkMajority, checkSpeed},
@@ -82,7 +82,7 @@ var symptomRows = []Row{
 		Remedy:   []Step{checkEndpoints, checkMajority},
 	},
 	{
-		ID: "embedded-etcd-silent", Label: "no response from etcd", Rank: Symptom, Topic: availability, Info: true, Passes: true,
+		ID: "embedded-etcd-silent", Label: "no response from etcd", Rank: Symptom, Topic: availability, Info: true, EndsWithLeader: true,
 		Messages: []Message{
 			{"", "Failed to check local etcd status"}, {"", "Waiting for etcd server to become available"},
 			{"", "Failed to test etcd connection"}, {"", "Failed to test data store connection"},
@@ -98,7 +98,7 @@ var symptomRows = []Row{
 		Remedy:   []Step{{Text: "Stop one member at a time, while the others are healthy. A leader transfers leadership only to a member that it is connected to. If the transfer fails, the other members must wait for an election.", Docs: "op-guide/failures/#leader-failure", General: AsItIs}},
 	},
 	{
-		ID: "stopping", Label: "member stopping", Rank: Symptom, Passes: true,
+		ID: "stopping", Label: "member stopping", Rank: Symptom, EndsWithLeader: true,
 		Messages: []Message{{"3.4-3.7", "stopped publish because server is"}, {"3.0-3.7", "etcdserver: server stopped"}, {"3.0-3.7", "raft: stopped"}},
 		Says:     "A request or message was abandoned because the member was shutting down.",
 		Remedy:   []Step{{Text: "Read the preceding log lines, unless the shutdown was planned. They show a signal or an error.", General: AsItIs}},
