@@ -108,7 +108,7 @@ func (p part) allows(s advice.Step) bool {
 			return n.repair == repair && n.from <= p.end && p.end <= n.to+startupDelay && (id == nil || repair != advice.Replace || id[1] == n.id)
 		})
 	}
-	isLeftOut := s.Only == advice.IfOthersLead && needs(restore) // The reader leaves out a step whose condition does not hold.
+	isLeftOut := s.Condition == advice.IfOthersLead && needs(restore) // The reader leaves out a step whose condition does not hold.
 	return needs(s.Destroys) || isLeftOut
 }
 

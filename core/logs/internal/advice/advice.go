@@ -15,8 +15,8 @@ type Step struct {
 	Link   string // the URL of related documentation, usually etcd's; may be empty
 	Lesson string // the URL fragment of a related lesson; may be empty
 
-	Destroys Repair    // the repair of which this step is a destructive part; 0 for a harmless step
-	Only     Condition // what the reader must verify before this step, because the logs don't show it
+	Destroys  Repair    // the repair of which this step is a destructive part; 0 for a harmless step
+	Condition Condition // what the reader must verify before this step, because the logs don't show it
 
 	general string // the text for programs other than etcd, as in cause.Step
 }

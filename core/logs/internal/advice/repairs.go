@@ -26,7 +26,7 @@ func (w *adviser) repairSteps() (check, repair []Step) {
 		default:
 			s = s.withClause("if you carried out the previous step")
 		}
-		s.Destroys, s.Only = w.plan.repair, w.plan.condition
+		s.Destroys, s.Condition = w.plan.repair, w.plan.condition
 		steps[i] = s
 	}
 	if w.plan.repair == Replace {
