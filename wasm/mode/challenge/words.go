@@ -18,7 +18,7 @@ import (
 type Summary struct {
 	Earlier  []string // the story's items from before the event that Sentence explains
 	Sentence string   // the explanation of the event that matters most
-	News     []string // the story's items from that event on
+	Later    []string // the story's items from that event on
 }
 
 // storyItemsMax is the maximum number of story items in a Summary. The last items are kept, because they show the
@@ -55,11 +55,11 @@ func (m *Model) summarise() error {
 		case item.Event < key:
 			s.Summary.Earlier = append(s.Summary.Earlier, text)
 		case item.Event > key || item.Deed == "": // Omit the player's own action, which Sentence describes.
-			s.Summary.News = append(s.Summary.News, text)
+			s.Summary.Later = append(s.Summary.Later, text)
 		}
 	}
 	if len(doomed) > 0 {
-		s.Summary.News = append(s.Summary.News, say.Fill("{writes} can never be committed.", say.List(doomed)))
+		s.Summary.Later = append(s.Summary.Later, say.Fill("{writes} can never be committed.", say.List(doomed)))
 	}
 	if err := m.session.ExplainEarlier(events[key-1]); err != nil {
 		return err

@@ -18,7 +18,7 @@ func drawColumn(b *ui.Builder, m *app.Model, s *game.Mode) {
 	key := "challenge." + strconv.Itoa(m.Session.Generation) // Each challenge gets a new element; see data-page.
 	b.AddGroup(key, nil, func() {
 		flow := b.Add(ui.RootChallengePanel, key, "div", "class", "attempt"+ui.When(isTaskFolded(m, s), " folded"),
-			"data-page", ui.When(s.Follows, "yes"), "data-testid", "challenge")
+			"data-page", ui.When(s.FollowsChallenge, "yes"), "data-testid", "challenge")
 		if s.Unfolded && isPlaying(s) {
 			drawHistory(b, b.Add(flow, "challenge.history", "div", "class", "history"), m, s)
 		}

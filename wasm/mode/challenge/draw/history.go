@@ -111,7 +111,7 @@ func drawMadeMove(b *ui.Builder, list string, m *app.Model, s *game.Mode, step g
 // drawExplanation draws the sentences about the shown move. ruleIntervenes means that this is the first move of a
 // replay that goes differently with the rules on.
 func drawExplanation(b *ui.Builder, parent string, s *game.Mode, ruleIntervenes bool) {
-	earlier, news := say.Sentences(s.Summary.Earlier...), say.Sentences(s.Summary.News...)
+	earlier, news := say.Sentences(s.Summary.Earlier...), say.Sentences(s.Summary.Later...)
 	lead, text := "", say.Sentences(earlier, s.Summary.Sentence, news)
 	if ruleIntervenes {
 		lead = say.Text(ui.Either(s.Replay.Rules != 0, "Here the rule stops you.", "Here a correct driver differs."))

@@ -40,7 +40,7 @@ func describeKind(m *app.Model, s *game.Mode) say.Text {
 func drawQuizTask(b *ui.Builder, m *app.Model, s *game.Mode) {
 	key := "task." + strconv.Itoa(m.Session.Generation) // Each challenge gets a new element; see data-page.
 	b.AddGroup(key, nil, func() {
-		b.Add(ui.RootTask, key, "div", "data-page", ui.When(s.Follows, "yes"), "data-testid", "challenge")
+		b.Add(ui.RootTask, key, "div", "data-page", ui.When(s.FollowsChallenge, "yes"), "data-testid", "challenge")
 		head := b.Add(key, key+".head", "p", "class", "head")
 		b.Text(head, key+".kind", "strong", describeKind(m, s), "data-testid", "challenge-number")
 		if chapter := m.Course.Challenge(m.Challenges.Source().Name).Chapter; chapter != "" && s.Result == nil {
