@@ -38,7 +38,7 @@ func Decode(answer []byte) (Reports, error) {
 func (m *Reports) labelClusters() {
 	for i := range m.accounts {
 		of := Reports{accounts: m.accounts[i : i+1]}
-		clock := of.Clock(of.FirstIncident())
+		clock := of.Clock(of.MainIncident())
 		if end := strings.LastIndexByte(clock, ':'); end > 0 && !slices.Contains(m.labels, clock[:end]) {
 			clock = clock[:end]
 		}
@@ -215,10 +215,10 @@ func (m *Reports) EventOf(passage int) int {
 	return 0
 }
 
-// FirstIncident returns the event of the main incident, which is the incident that the report's summary explains. If
+// MainIncident returns the event of the main incident, which is the incident that the report's summary explains. If
 // there is no main incident, it returns the event of the earliest incident, or the last event if there are no
 // incidents.
-func (m *Reports) FirstIncident() int {
+func (m *Reports) MainIncident() int {
 	report, first := m.Report(), m.Total()
 	headline := slices.IndexFunc(report, func(p recording.Passage) bool { return len(p.Lines) > 0 })
 	for i, p := range report {

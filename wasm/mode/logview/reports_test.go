@@ -106,10 +106,10 @@ func TestPassagesLeadToTheirEvents(t *testing.T) {
 		events = append(events, m.EventOf(i+1))
 	}
 	require.Equal(t, []int{0, 0, 1, 3, 3, 3, 2, 2, 0, 4, 0}, events)
-	require.Equal(t, 2, m.FirstIncident())
+	require.Equal(t, 2, m.MainIncident())
 
 	report[0].Lines = lines(3)
-	require.Equal(t, 3, decoded(t, account(report, "", "", "", "")).FirstIncident(), "the one in the summary")
+	require.Equal(t, 3, decoded(t, account(report, "", "", "", "")).MainIncident(), "the one in the summary")
 }
 
 func TestStepsInLogsStopAtMilestonesAndEnds(t *testing.T) {
