@@ -29,9 +29,9 @@ func findReturns(h *history.History, start, end history.EventID) (returns []hist
 	return returns
 }
 
-// Return returns a tag for a node in a lesson's step, which says that it has restarted, was frozen or has lost its
+// RestartTag returns a tag for a node in a lesson's step, which says that it has restarted, was frozen or has lost its
 // disk. It returns "" if none of these is relevant to the step.
-func (m *Model) Return(n *view.Node) say.Text {
+func (m *Model) RestartTag(n *view.Node) say.Text {
 	if !m.isCurrent() || !n.Up || n.Paused {
 		return ""
 	}
@@ -61,9 +61,9 @@ func restartTag(e core.Restart) say.Text {
 	return say.Fill("restarted with {options}", say.Verbatim(options)) // Translators: a tag on a node.
 }
 
-// Earlier returns a tag for the card's node, with a fact that explains the decision but that the picture doesn't show:
+// DecisionTag returns a tag for the card's node, with a fact that explains the decision but that the picture doesn't show:
 // whom the node has voted for, or which term it led. It usually returns "".
-func (m *Model) Earlier(id core.NodeID) say.Text {
+func (m *Model) DecisionTag(id core.NodeID) say.Text {
 	d := m.Shown()
 	if d == nil || d.Node != id {
 		return ""
