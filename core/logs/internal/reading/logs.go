@@ -118,7 +118,7 @@ func (r *Logs) readLog(name string, from io.Reader) error {
 	strays := strayFacts{logs: r, writers: writers}
 	records.Stray = strays.note
 	defer func() {
-		file.Numbering, file.ForeignLines, file.Endings = records.Numbering(), records.Foreign, records.Endings
+		file.Numbering, file.ForeignLines, file.Endings = records.Numbering(), records.StrayLines, records.Endings
 	}()
 	for records.Next() {
 		err := strays.storeBefore(records.Record.Line)

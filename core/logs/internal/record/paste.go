@@ -48,7 +48,7 @@ func (r *Reader) findRecord(l, prev *line) bool {
 			}
 			prev.more = append(prev.more, l.text...)
 		}
-		r.Foreign++
+		r.StrayLines++
 		if isEscaped(l.text) {
 			l.text = unescape(l.text)
 		}

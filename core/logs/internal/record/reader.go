@@ -45,10 +45,10 @@ const (
 
 // Reader reads the records of one file.
 type Reader struct {
-	Record  Record
-	Lines   int // the number of lines read so far
-	Foreign int // the number of lines that were not part of a record
-	Endings []Ending
+	Record     Record
+	Lines      int // the number of lines read so far
+	StrayLines int // the number of lines that were not part of a record
+	Endings    []Ending
 	// Stray is an optional callback for lines that are not records but may come from etcd, such as the text
 	// of a panic. It may be called before Next has returned the preceding record.
 	Stray func(*Record)

@@ -75,7 +75,7 @@ func TestRecords(t *testing.T) {
 			require.EqualExportedValues(t, row.want, r.Record)
 			require.False(t, r.Next())
 			require.NoError(t, r.Err())
-			require.Equal(t, []int{2, 1}, []int{r.Lines, r.Foreign})
+			require.Equal(t, []int{2, 1}, []int{r.Lines, r.StrayLines})
 		})
 	}
 }
