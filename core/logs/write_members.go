@@ -76,7 +76,7 @@ func (w *reportWriter) writeMembers() {
 		if !w.Cluster.Sources[i] && inAnyCluster[i] {
 			continue // the file belongs to another cluster
 		}
-		lines, foreign, files = lines+f.Numbering.Lines, foreign+f.ForeignLines, files+1
+		lines, foreign, files = lines+f.Numbering.Lines, foreign+f.StrayLines, files+1
 		if !hasFacts[f.Rotation] && !w.Cited[i] {
 			withoutFacts = append(withoutFacts, quote.File(w.Files[i]))
 		}

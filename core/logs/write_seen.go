@@ -49,7 +49,7 @@ func (w *reportWriter) describeStart(m *analysis.Member, start *fact.Fact) Claim
 	}
 	later := analysis.Filter(m.Processes, func(p reading.Process) bool { return p.To > start.At && (p.From > start.At || p.Failed()) })
 	if i := slices.IndexFunc(later, func(p reading.Process) bool { return p.From > start.At && p.Starting && p.Failed() }); i >= 0 {
-		return w.claim([]*fact.Fact{start, later[i].LastWords()}, "%s %s when it started%s. A later attempt to start it failed.", m.Name, state, when)
+		return w.claim([]*fact.Fact{start, later[i].ExitReason()}, "%s %s when it started%s. A later attempt to start it failed.", m.Name, state, when)
 	}
 	follows := func(p reading.Process) bool { return p.HasRun() && p.FirstLine > start.Line }
 	hasOtherCluster := w.Cluster.Successor != nil || len(w.Cluster.Logs.OwnClusterStarts[m.ID]) > 0

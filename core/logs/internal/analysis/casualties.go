@@ -147,5 +147,5 @@ func clockOffsetOf(an *Cluster, p *reading.Process) record.Time {
 // IsRunning reports whether a member's own log shows a process that has not ended, and no peer has lost it since.
 func (an *Cluster) IsRunning(m *Member) bool {
 	n := len(m.Processes)
-	return n > 0 && m.Processes[n-1].LastWords() == nil && !slices.Contains(an.MissingMembers(), m)
+	return n > 0 && m.Processes[n-1].ExitReason() == nil && !slices.Contains(an.MissingMembers(), m)
 }

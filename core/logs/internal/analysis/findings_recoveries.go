@@ -58,7 +58,7 @@ func findDroppedMajority(an *Cluster, forced *ForcedCluster, before Membership) 
 		if p := other.processAtOrAfter(stopped + reconnectMax); p != nil && p.From < at {
 			ranOn++
 		}
-		if last := other.Processes[len(other.Processes)-1]; last.To > at && last.LastWords() == nil {
+		if last := other.Processes[len(other.Processes)-1]; last.To > at && last.ExitReason() == nil {
 			running = append(running, other)
 		}
 	}

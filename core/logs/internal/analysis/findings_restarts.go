@@ -50,7 +50,7 @@ func loopFinding(an *Cluster, l *Lifeline, loop *RestartLoop) *Finding {
 	found := &Finding{ID: idRestartLoop, Rank: cause.Fatal, Details: loop}
 	for i, p := range loop.Processes {
 		silentEnd := &fact.Fact{Member: l.ID, Stream: p.Stream, Line: p.FirstLine, At: p.To}
-		found.Lines = append(found.Lines, cmp.Or(p.LastWords(), silentEnd))
+		found.Lines = append(found.Lines, cmp.Or(p.ExitReason(), silentEnd))
 		loop.Longest = max(loop.Longest, p.To-p.From)
 		if !p.HasStart && i > 0 {
 			loop.Longest = max(loop.Longest, p.To-loop.Processes[i-1].To)

@@ -262,7 +262,7 @@ func isRestoredIntoOldCluster(logs *reading.Logs, starts, lines []*fact.Fact) bo
 	}
 	staying := 0
 	for id, p := range latest {
-		if !restored[id] && ranThrough[id] && p.LastWords() == nil {
+		if !restored[id] && ranThrough[id] && p.ExitReason() == nil {
 			staying++
 		}
 	}

@@ -83,13 +83,13 @@ func (l *Lifeline) lastLoop() (loop []reading.Process) {
 		return nil
 	}
 	stops := l.processes
-	if stops[len(stops)-1].LastWords() == nil { // The process may still run.
+	if stops[len(stops)-1].ExitReason() == nil { // The process may still run.
 		stops = stops[:len(stops)-1]
 	}
 	first := 0
 	for i, p := range stops {
 		before := stops[max(i-1, 0)]
-		endsAlike := p.Failed() == before.Failed() && (p.LastWords() == nil) == (before.LastWords() == nil)
+		endsAlike := p.Failed() == before.Failed() && (p.ExitReason() == nil) == (before.ExitReason() == nil)
 		if p.To-before.To > loopPauseMax || !endsAlike {
 			first = i
 		}

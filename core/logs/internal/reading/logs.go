@@ -42,7 +42,7 @@ type File struct {
 	Rotation     string // the name shared by all files of a rotated log; see RotationGroup
 	Numbering    record.Numbering
 	Endings      []record.Ending
-	ForeignLines int // the number of lines that are not etcd's records
+	StrayLines   int // the number of lines that are not etcd's records
 	Facts        int
 	HasRecords   bool          // the file has a line in the format of a log
 	hasErrors    bool          // a stray line, other than prose, is a fatal error or shows a known cause
@@ -118,7 +118,7 @@ func (r *Logs) readLog(name string, from io.Reader) error {
 	strays := strayFacts{logs: r, writers: writers}
 	records.Stray = strays.note
 	defer func() {
-		file.Numbering, file.ForeignLines, file.Endings = records.Numbering(), records.StrayLines, records.Endings
+		file.Numbering, file.StrayLines, file.Endings = records.Numbering(), records.StrayLines, records.Endings
 	}()
 	for records.Next() {
 		err := strays.storeBefore(records.Record.Line)

@@ -45,8 +45,8 @@ func (p *Process) Failed() bool {
 // manager logged after the previous process exited.
 func (p *Process) HasRun() bool { return p.HasStart || p.hasFact }
 
-// LastWords returns the first line that says why the process ends, or nil.
-func (p *Process) LastWords() *fact.Fact {
+// ExitReason returns the first line that says why the process ends, or nil.
+func (p *Process) ExitReason() *fact.Fact {
 	if p.Cause != nil && (p.Exit == nil || p.Cause.Line < p.Exit.Line) {
 		return p.Cause
 	}
