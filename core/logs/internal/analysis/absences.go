@@ -50,9 +50,9 @@ func isConnectionLoss(f *fact.Fact) bool {
 	case fact.FaultSetup, fact.FaultCancelled, fact.FaultUnknown, fact.FaultOther:
 		return false
 	case fact.FaultRefused, fact.FaultTimeout:
-		return f.IsBreak() || f.Kind == fact.Unreachable
+		return f.IsConnectionLoss() || f.Kind == fact.Unreachable
 	}
-	return f.IsBreak() // A new connection that is closed proves nothing: only one side may be using TLS.
+	return f.IsConnectionLoss() // A new connection that is closed proves nothing: only one side may be using TLS.
 }
 
 // isContact reports whether a fact proves that its peer was reachable: a connection was established or a
@@ -242,7 +242,7 @@ func (a *Absence) inferEnding(reports []*fact.Fact, electionTimeout record.Time)
 		if a.lastLossReport = f; stopEvidenceStrength(f) > stopEvidenceStrength(a.Fault) {
 			a.Fault = f
 		}
-		if stopEvidenceStrength(f) > 0 && f.IsBreak() && f.At < a.From+electionTimeout {
+		if stopEvidenceStrength(f) > 0 && f.IsConnectionLoss() && f.At < a.From+electionTimeout {
 			early = append(early, f.Fault)
 		}
 	}
@@ -288,7 +288,7 @@ func findAbsencesFromPeers(an *Cluster, m *Member, from, to record.Time) {
 			n, a.To, a.Returned, a.Contact, a.EndedEarlier = i, reports[i].At, true, reports[i], !showsReturn(an, reports[i], first.At)
 		}
 		a.inferEnding(reports[:n], an.ElectionTimeout)
-		switch unseen := !first.IsBreak() && !ranBefore(an, m, first.At); {
+		switch unseen := !first.IsConnectionLoss() && !ranBefore(an, m, first.At); {
 		case unseen && a.Fault == nil:
 			a.Ending = EndNeverReached
 		case unseen:

@@ -31,7 +31,9 @@ func findPauses(an *Cluster) {
 	}
 }
 
-func isTimeout(f *fact.Fact) bool { return f.IsBreak() && f.Fault == fact.FaultTimeout && f.Peer != 0 }
+func isTimeout(f *fact.Fact) bool {
+	return f.IsConnectionLoss() && f.Fault == fact.FaultTimeout && f.Peer != 0
+}
 
 // mayHaveWoken reports whether a member may have resumed after a pause just before the logs end. Either its connection
 // to the leader has just timed out, or it has just got a new connection to a peer that it considered connected all

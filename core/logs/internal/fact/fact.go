@@ -158,8 +158,8 @@ func (f *Fact) IsAny(kinds ...Kind) bool { return slices.Contains(kinds, f.Kind)
 // ShowsLeader reports whether the writer knows a leader from this line on.
 func (f *Fact) ShowsLeader() bool { return f.IsAny(BecameLeader, LearnedLeader, ChangedLeader) }
 
-// IsBreak reports whether the fact is about the loss of a connection that had worked, unlike an Unreachable fact.
-func (f *Fact) IsBreak() bool { return f.IsAny(Disconnected, PeerInactive) }
+// IsConnectionLoss reports whether the fact is about the loss of a connection that had worked, unlike an Unreachable fact.
+func (f *Fact) IsConnectionLoss() bool { return f.IsAny(Disconnected, PeerInactive) }
 
 // EndsProcess reports whether the line says why its process ends.
 func (f *Fact) EndsProcess() bool {

@@ -26,7 +26,7 @@ func (r *Logs) findMixedStreams() {
 		s.Mixed = s.Mixed || s.changesWriterUnannounced(writers, owners)
 	}
 	for f := range r.Facts {
-		aboutConnection := f.IsBreak() || f.Kind == fact.PeerActive || f.Kind == fact.Unreachable
+		aboutConnection := f.IsConnectionLoss() || f.Kind == fact.PeerActive || f.Kind == fact.Unreachable
 		if aboutConnection && f.Member == 0 && f.Peer != 0 {
 			s := r.Streams[f.Stream]
 			s.Mixed = s.Mixed || writers[r.ProcessOf(f)] == f.Peer
