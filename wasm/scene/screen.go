@@ -93,9 +93,9 @@ type Painter struct {
 func (p *Painter) Draw(m *app.Model) vdom.Scene {
 	b := &p.builder
 	if p.model == m && p.revision == m.Revision() {
-		b.BeginLaterPicture()
+		b.BeginLaterScene()
 	} else {
-		b.BeginPicture(lookOf(m))
+		b.BeginScene(lookOf(m))
 	}
 	for i, part := range parts {
 		b.BeginPart()
@@ -109,7 +109,7 @@ func (p *Painter) Draw(m *app.Model) vdom.Scene {
 		}
 	}
 	p.model, p.revision = m, m.Revision()
-	return b.EndPicture()
+	return b.EndScene()
 }
 
 // drawPart draws parts[i]. If it panics and recoverPanics is set, the page part keeps its previous content.

@@ -17,7 +17,7 @@ type Clashes [core.NodesMax + 1]Clash
 
 // Clash says what to highlight on a node that the checker has named in a safety violation.
 type Clash struct {
-	Words say.Text   // a label for the node's circle; "" if the circle isn't highlighted
+	Label say.Text   // a label for the node's circle; "" if the circle isn't highlighted
 	Index core.Index // the conflicting or missing entry; 0 if there is none
 	State bool       // the state machine disagrees with another one, or has given a wrong answer
 }
@@ -55,17 +55,17 @@ func (all *Clashes) add(m *app.Model, v check.Violation) {
 		}
 		switch {
 		case v.Property == check.ElectionSafety && isInTerm:
-			clash.Words = say.Fill("won term {term}", n.Term)
+			clash.Label = say.Fill("won term {term}", n.Term)
 		case v.Property == check.LeaderCompleteness && isNamedLeader && !mayHaveEntry(n, entry):
-			clash.Words = say.Fill("lacks entry {index}", entry.Index)
+			clash.Label = say.Fill("lacks entry {index}", entry.Index)
 		case v.Vote != check.VoteUnchanged && isInTerm:
-			clash.Words = cmp.Or(clash.Words, say.Text("changed its vote"))
+			clash.Label = cmp.Or(clash.Label, say.Text("changed its vote"))
 		case v.Property == check.StateMachineSafety, v.Property == check.ExactlyOnce:
 			clash.State = clash.State || isRecent || slices.ContainsFunc(nodes, hasOtherValues)
 		case v.Property == check.Linearizability:
 			clash.State = clash.State || isRecent
 		case isRecent && entry.Index == 0:
-			clash.Words = cmp.Or(clash.Words, v.Property.String())
+			clash.Label = cmp.Or(clash.Label, v.Property.String())
 		}
 	}
 }

@@ -8,14 +8,14 @@ type dividedScene struct {
 	partStarts []int // the index in scene at which each page part begins; EndPicture appends len(scene)
 }
 
-// BeginPicture starts a new scene after the model has changed.
-func (b *Builder) BeginPicture(look Look) {
-	b.BeginLaterPicture()
+// BeginScene starts a new scene after the model has changed.
+func (b *Builder) BeginScene(look Look) {
+	b.BeginLaterScene()
 	b.Look, b.OnlyTimeChanged, b.shared = look, false, nil
 }
 
-// BeginLaterPicture starts a new scene when only the model's clock has changed.
-func (b *Builder) BeginLaterPicture() {
+// BeginLaterScene starts a new scene when only the model's clock has changed.
+func (b *Builder) BeginLaterScene() {
 	b.OnlyTimeChanged, b.last = true, b.dividedScene
 	b.dividedScene = dividedScene{make(vdom.Scene, 0, len(b.last.scene)+16), make([]int, 0, len(b.last.partStarts))}
 }
@@ -35,8 +35,8 @@ func (b *Builder) KeepPart() {
 	b.current, b.scene = nil, append(b.scene[:start], b.Previous...)
 }
 
-// EndPicture returns the finished scene.
-func (b *Builder) EndPicture() vdom.Scene {
+// EndScene returns the finished scene.
+func (b *Builder) EndScene() vdom.Scene {
 	if !vdom.SameGroups(b.last.scene, b.scene) { // Otherwise the keys are known to be unique.
 		vdom.DeduplicateGroupKeys(b.scene)
 	}

@@ -18,7 +18,7 @@ func Look(m *app.Model) ui.Look {
 	look.Page = map[string]string{"data-challenge": ui.Either(s.Challenge.Quiz != nil, "quiz", "yes")}
 	look.Screen, look.Bar, look.HelpKeys = drawChallenge, drawAuthorBar, drawChallengeKeys
 	look.Dialogs = map[dialog.Kind]ui.DrawFunc{dialog.Share: drawChallengeShareDialog}
-	look.Header = ui.HeaderLook{Way: action.Challenges, Violated: describeViolations(m)}
+	look.Header = ui.HeaderLook{CurrentLink: action.Challenges, Violated: describeViolations(m)}
 	look.Header.Title = cmp.Or(s.Challenge.Title, describeKind(m, s))
 	look.Stage = ui.StageLook{
 		Messages: drawParkedMessages,

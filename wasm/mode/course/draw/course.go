@@ -18,9 +18,9 @@ func Look(m *app.Model) ui.Look {
 	look := ui.UsualLook(m)
 	look.Parts, look.Screen = ui.PartMenus, drawCoursePage
 	look.Page = map[string]string{"data-course": "yes"}
-	look.Header.Way, look.Header.Title = action.ListLessons, "Raft in one hour"
+	look.Header.CurrentLink, look.Header.Title = action.ListLessons, "Raft in one hour"
 	if m.Navigation.ShowsChallenges() {
-		look.Header.Way, look.Header.Title = action.Challenges, "Challenges"
+		look.Header.CurrentLink, look.Header.Title = action.Challenges, "Challenges"
 	} else if m.Course.View == course.ViewEnding {
 		look.Header.Title = "That was Raft."
 	}

@@ -54,12 +54,12 @@ func drawRing(b *ui.Builder, parent string, still *app.Model) {
 	if len(look.Stage.Past) < 2 { // A recap should show two majorities that overlap, so include the votes.
 		look.Stage.Past = card.PastBands(still.Session.History(), card.Show{Votes: true, Copies: true})
 	}
-	own.BeginPicture(look)
+	own.BeginScene(look)
 	for _, draw := range []ui.DrawFunc{stagedraw.Ground, stagedraw.Nodes, stagedraw.Labels} {
 		own.BeginPart()
 		draw(&own, still)
 	}
-	elements := own.EndPicture().All()
+	elements := own.EndScene().All()
 	view := still.Stage.Plan().View
 	box := ui.Coord(view.Left) + " " + ui.Coord(view.Top) + " " + ui.Coord(view.Right-view.Left) + " " + ui.Coord(view.Bottom-view.Top)
 	svg := b.Add(parent, parent+".ring", "svg:svg", "class", "stage", "viewBox", box, "aria-hidden", "true")

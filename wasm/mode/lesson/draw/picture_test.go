@@ -114,7 +114,7 @@ func TestBrokenLogMatchingIsMarkedWhereTheLogsDiffer(t *testing.T) {
 	}
 	require.NoError(t, m.Lessons.ShowOption(1)) // S1 runs without the consistency check.
 	var b ui.Builder
-	b.BeginPicture(ui.UsualLook(m))
+	b.BeginScene(ui.UsualLook(m))
 	for _, clash := range ui.ClashesOf(&b, m)[1:4] {
 		require.EqualValues(t, 2, clash.Index)
 	}

@@ -19,7 +19,7 @@ func PreviewLook(m *app.Model) ui.Look {
 		usual := look
 		look = Look(m)
 		// Keep the usual tabs and header, which the author needs for editing.
-		look.Panels, look.Header.Way, look.Column = usual.Panels, "", false
+		look.Panels, look.Header.CurrentLink, look.Column = usual.Panels, "", false
 		look.Page["data-tall"], look.Screen = "", drawLessonPreview // A tall panel would hide the card.
 	}
 	look.Parts &^= ui.PartDiagram | ui.PartFooter

@@ -89,7 +89,7 @@ func drawFeedback(b *ui.Builder, m *app.Model, parent string, step int, f player
 	line := func(label say.Text) {
 		p := b.Add(key, key+".right", "p", "class", "solution")
 		if f.Correct {
-			b.Mark(p, "yes", ui.IconCheck, "right")
+			b.StatusBadge(p, "yes", ui.IconCheck, "right")
 		}
 		b.Text(p, p+".label", "strong", ui.Spaced(label))
 		b.Text(p, p+".text", "span", f.Right)
@@ -102,7 +102,7 @@ func drawFeedback(b *ui.Builder, m *app.Model, parent string, step int, f player
 	case f.Chosen != "":
 		mistake := b.Add(key, key+".mistake", "div", "class", "mistake")
 		p := b.Add(mistake, key+".chosen", "p")
-		b.Mark(p, "no", ui.IconCross, "wrong")
+		b.StatusBadge(p, "no", ui.IconCross, "wrong")
 		b.Text(p, p+".label", "strong", ui.Spaced("Not right. You chose"))
 		b.Text(p, p+".text", "span", f.Chosen)
 		drawWhy(b, mistake, mistake+".why", f.Why)

@@ -25,7 +25,7 @@ func Look(m *app.Model) ui.Look {
 	look.Stage.Bands = ui.NoBands
 	look.Marks = ui.MarksOfEvent(m)
 	look.Page = map[string]string{"data-logs": "yes"}
-	look.Header.Way, look.Header.Title = action.OpenLogs, "Report"
+	look.Header.CurrentLink, look.Header.Title = action.OpenLogs, "Report"
 	look.Panels = ui.PanelsLook{
 		Tabs:         logsTabs,
 		Moment:       func() say.Text { return cmp.Or(m.LogView.Clock(m.Session.ExplainedEvent), "Before the logs") },

@@ -126,7 +126,7 @@ func (s cardStamp) drawCheck(b *ui.Builder, key string, c view.Check, r row, isD
 		pairs = append(pairs, "type", "button", "data-act", string(action.CardSource), "title", "See the line of etcd/raft that decided")
 	}
 	b.Add(cardKey, key, ui.Either(isButton, "button", "div"), pairs...)
-	b.Mark(key, mark.class, mark.icon, mark.word)
+	b.StatusBadge(key, mark.class, mark.icon, mark.word)
 	words := b.Add(key, key+".words", "span", "class", "asks")
 	b.Text(words, key+".question", "span", ui.Spaced(r.question))
 	if r.note != "" {

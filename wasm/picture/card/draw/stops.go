@@ -35,7 +35,7 @@ func Stops(b *ui.Builder, m *app.Model) {
 		// If the lesson's text already explains the stop, add only the timing.
 		cause = ui.Either(b.Look.IsAtText, stops[current].Timing(), stops[current].Cause)
 	}
-	if strings.Contains(b.Look.Said, say.Shown(cause)) {
+	if strings.Contains(b.Look.LessonText, say.Shown(cause)) {
 		cause = ""
 	}
 	isLabelSaid := current >= 0 && isSaid(b, stops[current].Label)
@@ -68,7 +68,7 @@ func Stops(b *ui.Builder, m *app.Model) {
 
 // isSaid reports whether the lesson's text begins with a headline, as it does in a lesson drafted from a run.
 func isSaid(b *ui.Builder, headline say.Text) bool {
-	return b.Look.Said != "" && strings.HasPrefix(b.Look.Said, say.Shown(ui.WithFullStop(headline)))
+	return b.Look.LessonText != "" && strings.HasPrefix(b.Look.LessonText, say.Shown(ui.WithFullStop(headline)))
 }
 
 // labelRooms returns the data-room of each stop's label, and of the current stop's cause. A data-room is a width in em;

@@ -49,7 +49,7 @@ func drawVoters(b *ui.Builder, parent string, t *view.Tally, all downNodes) {
 		disc := b.Add(key, key+"."+id.String(), "span", "class", class, "translate", "no")
 		b.Text(disc, disc+".name", "span", id.String(), "class", ui.When(slices.Contains(down, id), "struck"))
 		if slices.Contains(t.Refused, id) {
-			b.Mark(disc, "no", ui.IconCross, "refused")
+			b.StatusBadge(disc, "no", ui.IconCross, "refused")
 		}
 	}
 }
