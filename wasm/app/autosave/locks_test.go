@@ -21,14 +21,14 @@ func beforeSlowLocks(t *testing.T) *pagetest.Tab {
 func TestAReloadDoesNotWaitForTheLocks(t *testing.T) {
 	t.Parallel()
 	old := beforeSlowLocks(t)
-	x := old.Again()
+	x := old.Reload()
 	require.Equal(t, old.TraceHash(), x.TraceHash())
 	require.NoError(t, x.Forward(3))
 	x.AnswerLocks()
 	x.Send(app.SaveNow{})
 	require.Equal(t, old.Run, x.Run)
 	require.Len(t, x.Browser.Runs, 1)
-	require.Equal(t, x.TraceHash(), x.Again().TraceHash())
+	require.Equal(t, x.TraceHash(), x.Reload().TraceHash())
 }
 
 func TestWorkBeforeTheLockIsKeptBesideThatOfItsOwner(t *testing.T) {
@@ -44,8 +44,8 @@ func TestWorkBeforeTheLockIsKeptBesideThatOfItsOwner(t *testing.T) {
 		save(x)
 		x.AnswerLocks()
 		owner.Work(3)
-		require.Equal(t, owner.TraceHash(), owner.Again().TraceHash(), name)
-		require.Equal(t, hash, x.Again().TraceHash(), name)
+		require.Equal(t, owner.TraceHash(), owner.Reload().TraceHash(), name)
+		require.Equal(t, hash, x.Reload().TraceHash(), name)
 	}
 }
 
@@ -57,7 +57,7 @@ func TestALateRefusalMakesACopy(t *testing.T) {
 	x.AnswerLocks()
 	require.Contains(t, x.Notices.Current.Text, "another tab")
 	require.NotEqual(t, owner.Run, x.Run)
-	require.Equal(t, owner.TraceHash(), x.Again().TraceHash())
+	require.Equal(t, owner.TraceHash(), x.Reload().TraceHash())
 }
 
 func TestALateLockKeepsWhatItsLastOwnerWrote(t *testing.T) {
@@ -76,16 +76,16 @@ func TestALateLockKeepsWhatItsLastOwnerWrote(t *testing.T) {
 		if ownEvents == 0 {
 			hash = owner.TraceHash()
 		}
-		require.Equal(t, hash, x.Again().TraceHash())
+		require.Equal(t, hash, x.Reload().TraceHash())
 	}
 }
 
 func TestARunThatIsDeletedBeforeItsLockIsWrittenAgain(t *testing.T) {
 	t.Parallel()
-	x := beforeSlowLocks(t).Again()
+	x := beforeSlowLocks(t).Reload()
 	clear(x.Browser.Runs)
 	x.AnswerLocks()
-	require.Equal(t, x.TraceHash(), x.Again().TraceHash())
+	require.Equal(t, x.TraceHash(), x.Reload().TraceHash())
 }
 
 func TestSavedRunsAreNeitherOfferedNorDeletedBeforeTheLocksAnswer(t *testing.T) {

@@ -40,7 +40,7 @@ func freePlayRuns(x *pagetest.Tab) (ids []string) {
 func TestReturningToARunMakesNoCopy(t *testing.T) {
 	t.Parallel()
 	ways := map[string]func(*pagetest.Tab) *pagetest.Tab{
-		"a reload": (*pagetest.Tab).Again,
+		"a reload": (*pagetest.Tab).Reload,
 		"the browser's cache": func(x *pagetest.Tab) *pagetest.Tab {
 			x.Close()
 			x.Send(app.PageRestored{})
@@ -97,7 +97,7 @@ func TestLookingAtARunInASecondTabDeletesNoOther(t *testing.T) {
 		require.NoError(t, y.Back(3))
 		y.Send(app.SaveNow{})
 		require.ElementsMatch(t, ids, freePlayRuns(x))
-		require.Equal(t, x.TraceHash(), x.Again().TraceHash())
+		require.Equal(t, x.TraceHash(), x.Reload().TraceHash())
 	}
 }
 
@@ -115,8 +115,8 @@ func TestWithoutLocksTwoTabsKeepBothVersions(t *testing.T) {
 	x.Send(app.SaveNow{})
 	require.Contains(t, x.Notices.Current.Text, "Another tab has changed this run")
 	require.Len(t, freePlayRuns(x), 2)
-	require.Equal(t, x.TraceHash(), x.Again().TraceHash())
-	require.Equal(t, y.TraceHash(), y.Again().TraceHash())
+	require.Equal(t, x.TraceHash(), x.Reload().TraceHash())
+	require.Equal(t, y.TraceHash(), y.Reload().TraceHash())
 }
 
 func TestLeavingAnUntouchedRunKeepsWhatAnotherTabMadeOfIt(t *testing.T) {
@@ -132,7 +132,7 @@ func TestLeavingAnUntouchedRunKeepsWhatAnotherTabMadeOfIt(t *testing.T) {
 	y := b.Open(t, x.Run, "")
 	y.Work(5)
 	x.Act(action.StartOver)
-	require.Equal(t, y.TraceHash(), y.Again().TraceHash())
+	require.Equal(t, y.TraceHash(), y.Reload().TraceHash())
 }
 
 func TestWithoutLocksATabKeepsItsPlaceWhenAnotherGoesOn(t *testing.T) {
@@ -142,6 +142,6 @@ func TestWithoutLocksATabKeepsItsPlaceWhenAnotherGoesOn(t *testing.T) {
 	x, ids := inNewestOfEight(t, b)
 	y := b.Open(t, x.Run, "")
 	y.Work(5)
-	require.Equal(t, x.TraceHash(), x.Again().TraceHash())
+	require.Equal(t, x.TraceHash(), x.Reload().TraceHash())
 	require.ElementsMatch(t, ids, freePlayRuns(y))
 }

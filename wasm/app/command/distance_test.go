@@ -58,7 +58,7 @@ func TestFarNodesAndTheDialogsClientsAreSaved(t *testing.T) {
 	pagetest.Send(t, file, app.FileOpened{Name: "run.graft", Content: x.Autosave.Bytes()})
 	require.NoError(t, scripted.Load(x.Session.Script()))
 	linked := pagetest.StartedWith(t, "", script.RunLink(script.SaveShort(x.Session.History())))
-	for _, m := range []*app.Model{file, scripted, linked, x.Again().Model} {
+	for _, m := range []*app.Model{file, scripted, linked, x.Reload().Model} {
 		require.Equal(t, x.TraceHash(), m.TraceHash())
 		require.True(t, m.Session.Frame.Nodes[1].Far)
 	}

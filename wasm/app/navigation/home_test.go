@@ -27,7 +27,7 @@ func TestNewWindowIsOfferedTheLesson(t *testing.T) {
 	y.Act(y.Notices.Current.Buttons[0].Act.ID, y.Notices.Current.Buttons[0].Act.Arg)
 	require.Equal(t, 9, y.Lessons.Player().Slide().Step)
 	require.Empty(t, y.Notices.Current)
-	y.Same(hash, event, total)
+	y.RequireAt(hash, event, total)
 }
 
 // The page's name leads to the home page, and from there back.
@@ -52,7 +52,7 @@ func TestHomeLosesNothing(t *testing.T) {
 			require.Equal(t, row.want, x.Notices.Current.Text)
 			back := x.Notices.Current.Buttons[0].Act
 			x.Act(back.ID, back.Arg)
-			x.Same(hash, event, total)
+			x.RequireAt(hash, event, total)
 		})
 	}
 	x := pagetest.NewBrowser().Open(t, "", "")
@@ -81,7 +81,7 @@ func TestLeavingALessonKeepsTheRun(t *testing.T) {
 	hash, event, total, step := x.TraceHash(), x.Session.Frame.Event, x.Session.Total(), x.Lessons.Player().Slide().Step
 	x.Act(action.LeaveLesson)
 	require.False(t, x.Lessons.IsOpen())
-	x.Same(hash, event, total)
+	x.RequireAt(hash, event, total)
 	x.Act(action.OpenLesson, "first-election")
 	require.Equal(t, step, x.Lessons.Player().Slide().Step)
 }

@@ -21,7 +21,7 @@ func TestBackAndReloadResumeAnExperimentButALinkShowsItsStep(t *testing.T) {
 	require.NoError(t, x.Do("crash 2"))
 	experiment, at := x.TraceHash(), x.Navigation.Location()
 	require.Equal(t, "lesson.a-write.2", at.Fragment)
-	x = x.Again()
+	x = x.Reload()
 	require.Equal(t, experiment, x.TraceHash())
 
 	x.Send(app.OpenLink{Fragment: at.Fragment})
@@ -74,8 +74,8 @@ func TestARunAtRestOpensWithItsSituation(t *testing.T) {
 			}
 		}
 		require.NotNil(t, x.Session.Situation(), fault)
-		for _, opened := range []*pagetest.Tab{fromLink(), x.Again()} {
-			opened.Same(x.TraceHash(), x.Session.Frame.Event, x.Session.Total())
+		for _, opened := range []*pagetest.Tab{fromLink(), x.Reload()} {
+			opened.RequireAt(x.TraceHash(), x.Session.Frame.Event, x.Session.Total())
 			require.Equal(t, x.Session.Situation(), opened.Session.Situation(), fault)
 			require.Equal(t, "x=2", opened.Commands.Request, fault)
 		}
@@ -88,7 +88,7 @@ func TestAReloadSaysThatItEndedTheRandomFaults(t *testing.T) {
 		x := pagetest.NewBrowser().Open(t, "", "")
 		require.NoError(t, x.Do("hostility rough for=1s"))
 		require.NoError(t, x.Do("run for "+span))
-		require.Contains(t, x.Again().Notices.Current.Text, want)
+		require.Contains(t, x.Reload().Notices.Current.Text, want)
 	}
 }
 

@@ -27,7 +27,7 @@ func TestPlayReturnsToTheUsersOwnRun(t *testing.T) {
 		x.Act(action.ListLessons)
 		x.Act(action.GoToFreePlay)
 		require.Equal(t, session.ModeFreePlay, x.Session.Mode().Name(), name)
-		x.Same(hash, event, total)
+		x.RequireAt(hash, event, total)
 
 		buttons := x.Notices.Current.Buttons
 		require.Equal(t, action.StartOver, buttons[0].Act.ID, name)
@@ -38,7 +38,7 @@ func TestPlayReturnsToTheUsersOwnRun(t *testing.T) {
 		x.Act(action.ListLessons)
 		x.Act(id, name)
 		x.Act(action.GoToFreePlay)
-		x.Same(hash, event, total) // A cluster that the user has only looked at doesn't take its place.
+		x.RequireAt(hash, event, total) // A cluster that the user has only looked at doesn't take its place.
 	}
 }
 
@@ -86,7 +86,7 @@ func TestPlayPrefersTheRunThatThisTabLeftToANewerOne(t *testing.T) {
 	other.Pass(3000)
 	x.Act(action.ListLessons)
 	x.Act(action.GoToFreePlay)
-	x.Same(hash, event, total)
+	x.RequireAt(hash, event, total)
 }
 
 func TestPlayHasThreeNodesOnAPhone(t *testing.T) {
@@ -125,7 +125,7 @@ func TestPlayHasThreeNodesOnAPhoneAfterAReload(t *testing.T) {
 			require.NoError(t, x.Do("crash 5"))
 		}
 		x.Send(app.SaveNow{})
-		x = x.Again()
+		x = x.Reload()
 		require.NotEmpty(t, x.Notices.Current.Text, "the run is back")
 		x.Window.Phone = true
 		x.Act(action.GoToFreePlay)

@@ -208,7 +208,7 @@ func TestReloadBringsTheOwnLessonBack(t *testing.T) {
 	x := pagetest.Written(t, web.Template)
 	x.Act(action.LessonNext)
 	x.Act(action.LessonNext)
-	y := x.Again()
+	y := x.Reload()
 	require.Equal(t, x.TraceHash(), y.TraceHash())
 	require.Equal(t, x.Lessons.Player().Slide(), y.Lessons.Player().Slide())
 	require.Equal(t, panels.TabLesson, y.Panels.Tab)
@@ -216,7 +216,7 @@ func TestReloadBringsTheOwnLessonBack(t *testing.T) {
 	require.Empty(t, pagetest.Buttons(y.Notices.Current))
 
 	require.NoError(t, y.Do("crash 1"))
-	z := y.Again()
+	z := y.Reload()
 	require.Equal(t, y.TraceHash(), z.TraceHash())
 	require.True(t, z.Lessons.Player().LeftScript(), "the reader is still on their own branch")
 	require.Equal(t, 3, z.Lessons.Player().Slide().Step)

@@ -127,8 +127,8 @@ func TypeQuery(t require.TestingT, m *app.Model, text string) {
 	require.NoError(t, m.Update(app.Input{Field: dialog.QueryField, Text: text}))
 }
 
-// PictureMs is roughly the time between two animation frames at 60 Hz.
-const PictureMs = 16
+// AnimationFrameMs is roughly the time between two animation frames at 60 Hz.
+const AnimationFrameMs = 16
 
 // Animate simulates an animation frame that comes elapsedMs after the previous one.
 func Animate(t require.TestingT, m *app.Model, elapsedMs float64) {
@@ -139,7 +139,7 @@ func Animate(t require.TestingT, m *app.Model, elapsedMs float64) {
 func Settle(t require.TestingT, m *app.Model) {
 	for i := 0; m.Moving(); i++ {
 		require.Less(t, i, StepsMax, "the page keeps moving")
-		Animate(t, m, PictureMs)
+		Animate(t, m, AnimationFrameMs)
 	}
 }
 

@@ -175,7 +175,7 @@ func TestBrowsingChallengesAndResultsCostsNoSavedRun(t *testing.T) {
 	}
 	require.Contains(t, b.Runs, own)
 	require.Len(t, b.Runs, 2)
-	require.Equal(t, []string{"crash 2"}, x.Again().Challenges.Attempt().Texts())
+	require.Equal(t, []string{"crash 2"}, x.Reload().Challenges.Attempt().Texts())
 }
 
 func TestAnAttemptThatIsCutShortSaysSo(t *testing.T) {

@@ -24,7 +24,7 @@ func TestAnOldTabLowersTheStoredPlaceOnlyByGoingBack(t *testing.T) {
 		old.Act(action.ToggleTheme)
 		require.Equal(t, 8, place(), "after step %s", step)
 	}
-	old = old.Again()
+	old = old.Reload()
 	old.Act(action.LessonGoTo, "4")
 	require.Equal(t, 8, place(), "after a reload")
 	old.Act(action.LessonBack)
