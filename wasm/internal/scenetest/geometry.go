@@ -32,7 +32,7 @@ type Rect struct {
 	Left, Top, Right, Bottom float64
 }
 
-// Over reports whether two rectangles overlap.
-func (a Rect) Over(b Rect) bool {
+// Overlaps reports whether two rectangles overlap.
+func (a Rect) Overlaps(b Rect) bool {
 	return a.Left < b.Right && b.Left < a.Right && a.Top < b.Bottom && b.Top < a.Bottom
 }
