@@ -10,9 +10,9 @@ import (
 
 // Band is the geometry of a band and its caption.
 type Band struct {
-	Members []core.NodeID
-	Counter core.NodeID // the node that collects the votes or acknowledgements; 0 for a history band
-	Words   Size        // the size of the caption
+	Members     []core.NodeID
+	Counter     core.NodeID // the node that collects the votes or acknowledgements; 0 for a history band
+	CaptionSize Size        // the size of the caption
 
 	// ShapeBands and PlaceCaptions set the other fields.
 	Strokes    []Stroke // one outline around all members, or a halo for each

@@ -50,7 +50,7 @@ func (p *Plan) placeCaptionOutsideRing(bands []Band, number int, avoid Obstacles
 	ring.Reach = p.Radius + p.bandMargin() + bandClearance
 	counter, centre := p.Nodes[b.Counter-1], centroid(p.Nodes)
 	p.placeCaption(b, counter, avoid, func(at Pixel) float64 {
-		box := BoxAround(at, b.Words.Width, b.Words.Height)
+		box := BoxAround(at, b.CaptionSize.Width, b.CaptionSize.Height)
 		depth := max(-ring.distance(box.nearest(centre)), 0)
 		for _, node := range p.Nodes {
 			depth = max(depth, ring.Reach-box.Distance(node))
@@ -94,13 +94,13 @@ func (b *Band) rimCrosses(box Box) bool {
 func (p *Plan) placeCaptionInOutline(bands []Band, number int, avoid Obstacles) {
 	b := &bands[number]
 	p.placeCaption(b, centroid(b.Strokes[0].Points), avoid, func(at Pixel) float64 {
-		cost, half := otherBandCost(bands, number, at), Pixel{X: b.Words.Width / 2}
+		cost, half := otherBandCost(bands, number, at), Pixel{X: b.CaptionSize.Width / 2}
 		for _, end := range []Pixel{at.Plus(half, -1), at.Plus(half, 1)} {
 			if distance := b.Distance(end); distance > 0 {
 				cost += costOutsideBand/2 + distance/2
 			}
 		}
-		box := BoxAround(at, b.Words.Width, b.Words.Height)
+		box := BoxAround(at, b.CaptionSize.Width, b.CaptionSize.Height)
 		if b.rimCrosses(box) || slices.ContainsFunc(avoid.Busy, box.Overlaps) {
 			cost += costCrossed
 		}
@@ -110,7 +110,7 @@ func (p *Plan) placeCaptionInOutline(bands []Band, number int, avoid Obstacles) 
 
 // otherBandCost returns the penalty for centring the caption of bands[number] at a position on or near the other band.
 func otherBandCost(bands []Band, number int, at Pixel) float64 {
-	words, cost := bands[number].Words, 0.0
+	words, cost := bands[number].CaptionSize, 0.0
 	for _, side := range []float64{-0.4, 0, 0.4} {
 		if len(bands) == 2 && bands[1-number].Distance(at.Plus(Pixel{X: words.Width}, side)) < words.Height/2 {
 			cost += costNearOtherBand / 3
@@ -123,12 +123,12 @@ func otherBandCost(bands []Band, number int, at Pixel) float64 {
 // extraCost must not be negative.
 func (p *Plan) placeCaption(b *Band, preferred Pixel, avoid Obstacles, extraCost func(Pixel) float64) {
 	const step, directions, distanceMax = 12, 16, 420
-	least, centres := math.Inf(1), p.captionCentres(b.Words)
+	least, centres := math.Inf(1), p.captionCentres(b.CaptionSize)
 	for distance := 0.0; distance < min(least, distanceMax); distance += step {
 		for i := range directions {
 			y, x := math.Sincos(-2 * math.Pi * float64(i) / directions)
 			at := centres.nearest(preferred.Plus(Pixel{x, y}, distance))
-			box := BoxAround(at, b.Words.Width, b.Words.Height)
+			box := BoxAround(at, b.CaptionSize.Width, b.CaptionSize.Height)
 			if cost := distance + avoid.cost(box); cost < least && p.avoidsNodesAndWalls(box) {
 				if cost += extraCost(at); cost < least-0.01 { // Don't let rounding errors break a tie.
 					least, b.Caption, b.HasCaption = cost, box, true
@@ -145,7 +145,7 @@ func (p *Plan) placeCaption(b *Band, preferred Pixel, avoid Obstacles, extraCost
 // within the picture, and clear of the table and the request strip.
 func (p *Plan) captionCentres(words Size) Box {
 	room := p.View.Grown(-8)
-	room.Top = max(room.Top, p.Strip.Bottom+6)
+	room.Top = max(room.Top, p.RequestStrip.Bottom+6)
 	if p.Table.X > p.Size.Width {
 		room.Right = p.Size.Width
 	} else if p.Table.Y > p.Size.Height {
@@ -177,14 +177,14 @@ func (p *Plan) PlaceCaptionsBelowRows(bands []Band) {
 	const gap = 12
 	width := 0.0
 	for _, b := range bands {
-		width += b.Words.Width + gap
+		width += b.CaptionSize.Width + gap
 	}
 	left := max(min(p.LeftOfBands(), p.View.Right-width), p.View.Left)
 	lastNode := p.Nodes[p.Order[len(p.Order)-1]-1]
 	for i := range bands {
 		b := &bands[i]
-		top := min(max(p.TableBottom, lastNode.Y+p.Radius+p.bandMargin()+RimWidth), p.View.Bottom-b.Words.Height)
-		b.Caption = Box{left, top, left + b.Words.Width, top + b.Words.Height}
+		top := min(max(p.TableBottom, lastNode.Y+p.Radius+p.bandMargin()+RimWidth), p.View.Bottom-b.CaptionSize.Height)
+		b.Caption = Box{left, top, left + b.CaptionSize.Width, top + b.CaptionSize.Height}
 		b.HasCaption = b.Caption.Right <= p.View.Right
 		left = b.Caption.Right + gap
 	}
@@ -193,7 +193,7 @@ func (p *Plan) PlaceCaptionsBelowRows(bands []Band) {
 // placeCaptionInRows puts the caption to the left of a member, preferably a member that is not in the other band.
 func (p *Plan) placeCaptionInRows(bands []Band, number int, avoid Obstacles) {
 	b, least := &bands[number], math.Inf(1)
-	x := p.LeftOfBands() - b.Words.Width/2
+	x := p.LeftOfBands() - b.CaptionSize.Width/2
 	// The offsets are in rows. Halfway between two rows, a caption can avoid their tags and messages.
 	rows, offsets := b.Members, []float64{0, 0.5, -0.5}
 	// A count may have no members yet, so also try the node that counts. Skip offset 0, because arrows start in that
@@ -203,8 +203,8 @@ func (p *Plan) placeCaptionInRows(bands []Band, number int, avoid Obstacles) {
 	}
 	for _, offset := range offsets {
 		for _, id := range rows {
-			y := min(max(p.Nodes[id-1].Y+offset*p.Pitch, b.Words.Height/2), p.Size.Height-b.Words.Height/2)
-			box, cost := BoxAround(Pixel{x, y}, b.Words.Width, b.Words.Height), 0.0
+			y := min(max(p.Nodes[id-1].Y+offset*p.Pitch, b.CaptionSize.Height/2), p.Size.Height-b.CaptionSize.Height/2)
+			box, cost := BoxAround(Pixel{x, y}, b.CaptionSize.Width, b.CaptionSize.Height), 0.0
 			for _, other := range avoid.Fixed {
 				if shift := box.Right - other.Left + 3; box.Overlaps(other) {
 					box.Left, box.Right, cost = box.Left-shift, box.Right-shift, cost+shift

@@ -16,7 +16,7 @@ import (
 var captionSize = stage.Size{Width: 100, Height: 38}
 
 func randomBand(random *rand.Rand, nodes int) stage.Band {
-	b := stage.Band{Words: captionSize}
+	b := stage.Band{CaptionSize: captionSize}
 	for _, i := range random.Perm(nodes)[:1+random.IntN(nodes)] {
 		b.Members = append(b.Members, core.NodeID(i+1))
 	}
@@ -109,7 +109,7 @@ func TestMembersGetHalosOnlyIfTheyMust(t *testing.T) {
 	for _, test := range tests {
 		bands := make([]stage.Band, len(test.members))
 		for i, members := range test.members {
-			bands[i] = stage.Band{Members: members, Words: captionSize}
+			bands[i] = stage.Band{Members: members, CaptionSize: captionSize}
 			if test.areCounts {
 				bands[i].Counter = members[0]
 			}
@@ -127,7 +127,7 @@ func TestMembersGetHalosOnlyIfTheyMust(t *testing.T) {
 func TestACaptionThatGivesWayToAMessageKeepsClearOfItsOutline(t *testing.T) {
 	t.Parallel()
 	p := ovalPlan(stage.Size{Width: 800, Height: 480}, 3)
-	bands := []stage.Band{{Members: []core.NodeID{1, 2}, Words: captionSize}}
+	bands := []stage.Band{{Members: []core.NodeID{1, 2}, CaptionSize: captionSize}}
 	p.ShapeBands(bands)
 	message := stage.BoxAround(p.Nodes[0].Towards(p.Nodes[1], 0.5), 120, 100)
 	p.PlaceCaptions(bands, stage.Obstacles{Busy: []stage.Box{message}})
@@ -148,7 +148,7 @@ func TestTheCaptionOfACountStaysOutsideTheRing(t *testing.T) {
 		p := m.Plan()
 		for _, counter := range p.Order {
 			place := func(members ...core.NodeID) stage.Band {
-				bands := []stage.Band{{Members: members, Counter: counter, Words: captionSize}}
+				bands := []stage.Band{{Members: members, Counter: counter, CaptionSize: captionSize}}
 				p.ShapeBands(bands)
 				p.PlaceCaptions(bands, stage.Obstacles{})
 				require.True(t, bands[0].HasCaption)

@@ -55,8 +55,8 @@ func (p *Plan) Groups() [][]core.NodeID {
 	return groups
 }
 
-// PassesWalls reports whether a node is a latecomer. It is drawn among one of the groups, but no wall blocks its
+// IsLatecomer reports whether a node is a latecomer. It is drawn among one of the groups, but no wall blocks its
 // messages.
-func (p *Plan) PassesWalls(id core.NodeID) bool {
+func (p *Plan) IsLatecomer(id core.NodeID) bool {
 	return p.partition.groups > 0 && int(id) > p.partition.lastWalled
 }

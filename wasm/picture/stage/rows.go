@@ -45,18 +45,18 @@ func (r Rows) arrange(size Size) arrangement {
 func newRowPlan(a arrangement, order []core.NodeID, d partition, emptyRows int) *Plan {
 	r := a.rows
 	p := &Plan{
-		Scale:       a.scale,
-		View:        a.view,
-		Strip:       a.strip,
-		Table:       a.table,
-		Size:        a.ring,
-		Nodes:       make([]Pixel, len(order)),
-		Radius:      r.Radius,
-		Pitch:       r.Pitch,
-		TableBottom: a.table.Y + r.Table.Height - r.Foot - float64(emptyRows)*r.Pitch,
-		Order:       order,
-		WallScale:   0.4,
-		partition:   d,
+		Scale:        a.scale,
+		View:         a.view,
+		RequestStrip: a.strip,
+		Table:        a.table,
+		Size:         a.ring,
+		Nodes:        make([]Pixel, len(order)),
+		Radius:       r.Radius,
+		Pitch:        r.Pitch,
+		TableBottom:  a.table.Y + r.Table.Height - r.Foot - float64(emptyRows)*r.Pitch,
+		Order:        order,
+		WallScale:    0.4,
+		partition:    d,
 	}
 	first := Pixel{r.Left + r.Radius, a.table.Y + r.First}
 	left, right := 0.0, a.table.X+r.Table.Width

@@ -12,16 +12,16 @@ const WallWidth = 14
 
 // Plan says where the things on the stage are, in units from the upper left corner of the ring's box. It must not be changed.
 type Plan struct {
-	Scale float64 // CSS pixels per unit
-	View  Box     // the whole picture
-	Strip Box     // the request strip; its height is 0 if it isn't shown
-	Table Pixel   // the table's upper left corner
+	Scale        float64 // CSS pixels per unit
+	View         Box     // the whole picture
+	RequestStrip Box     // the request strip; its height is 0 if it isn't shown
+	Table        Pixel   // the table's upper left corner
 
 	Size   Size    // the size of the ring's box or, in rows, of the area to the left of the table
 	Nodes  []Pixel // the centre of each node, in the order of their ids
 	Radius float64 // the radius of each node
 
-	Orbit       float64 // the smaller of the ring's two radii; 0 in rows
+	RingRadius  float64 // the smaller of the ring's two radii; 0 in rows
 	Pitch       float64 // the height of a row; 0 for a ring
 	TableBottom float64 // in rows, the y coordinate at which the free space below them begins
 
@@ -53,17 +53,17 @@ func (m *Model) newPlan(d partition) *Plan {
 		return newRowPlan(a, order, d, r.seats-m.nodes)
 	}
 	p := &Plan{
-		Scale:     a.scale,
-		View:      a.view,
-		Strip:     a.strip,
-		Table:     a.table,
-		Size:      r.size,
-		Nodes:     make([]Pixel, m.nodes),
-		Radius:    r.radius,
-		Orbit:     min(r.semiAxes.X, r.semiAxes.Y),
-		WallScale: min(max(r.radius/RadiusMax, 0.4), 1),
-		Order:     order,
-		partition: d,
+		Scale:        a.scale,
+		View:         a.view,
+		RequestStrip: a.strip,
+		Table:        a.table,
+		Size:         r.size,
+		Nodes:        make([]Pixel, m.nodes),
+		Radius:       r.radius,
+		RingRadius:   min(r.semiAxes.X, r.semiAxes.Y),
+		WallScale:    min(max(r.radius/RadiusMax, 0.4), 1),
+		Order:        order,
+		partition:    d,
 	}
 	box := Box{Right: r.size.Width, Bottom: r.size.Height}
 	seating := partition{}.seating(m.nodes)
