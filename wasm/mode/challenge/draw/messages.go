@@ -110,11 +110,11 @@ func parkInRows(l *stagedraw.Layout, f *view.Frame, messages []view.Message) (li
 	for i := range list {
 		p, to := &list[i], list[i].message.To
 		shape := p.pill
-		at, fits := l.RowPlace(to, shape, placed[to], counts[to])
+		at, fits := l.PositionInRow(to, shape, placed[to], counts[to])
 		p.isDot = !fits
 		if p.isDot && counts[to] <= 2 { // One or two dots may have room for finger-sized targets.
 			shape = stagedraw.Pill{Width: touchSize, Height: dotSize}
-			at, fits = l.RowPlace(to, shape, placed[to], counts[to])
+			at, fits = l.PositionInRow(to, shape, placed[to], counts[to])
 		}
 		placed[to]++
 		p.at, p.target = at, stage.BoxAround(at, dotSize, dotSize)
