@@ -75,13 +75,13 @@ func (r *row) progressMark(c *canvas) (progressMark, bool) {
 
 // hasRoomForNumbers reports whether there is room for a line of text below the row, clear of any wall or lid.
 func (r *row) hasRoomForNumbers(c *canvas) bool {
-	room := c.Pitch - c.RowHeight() - c.TagRoom()
+	room := c.Pitch - c.RowHeight() - c.SkippedTagRoom()
 	if r.position+1 < len(c.plan.Order) && c.LidRoom {
 		if log := &c.model.Session.Frame.Nodes[c.plan.Order[r.position+1]-1].Log; log.Snapshot.ID.Index > log.Compacted.Index {
 			room -= table.LidHeight - c.Rim
 		}
 	}
-	return min(room, c.Below) >= table.BelowLow && !r.wallBelow
+	return min(room, c.Below) >= table.BelowMin && !r.wallBelow
 }
 
 func matchText(index core.Index) say.Text { return say.Fill("match {index}", index) }
@@ -106,7 +106,7 @@ func (r *row) drawProgress(c *canvas) {
 		facts := ui.Commas(matchText(p.match), nextText(p.next), ui.When(p.nextWas > 0, nextWasText(p.nextWas)))
 		about := say.Fill("{leader} knows about {follower}: {facts}", c.progressLeader.ID, r.node.ID, facts)
 		c.cell(ui.RootLogMarks, key, "img", about, "class", "known "+ui.TermClass(c.progressLeader.Term)+ui.When(p.faded, " faded"),
-			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.position)*c.Pitch + c.RowHeight() + c.TagRoom()}), "data-testid", key)
+			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.position)*c.Pitch + c.RowHeight() + c.SkippedTagRoom()}), "data-testid", key)
 		y := min(5, (c.Pitch-c.RowHeight())/2)
 		if r.hasLostBlockBelow() {
 			y = -2
