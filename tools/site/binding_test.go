@@ -50,7 +50,7 @@ func TestProgramHoldsNoElementTypes(t *testing.T) {
 		require.NoError(t, err)
 		list = append(list, elementLookups(filepath.Base(file), string(text))...)
 	}
-	require.Fail(t, elementTypes+" is in the program: use find and closest of wasm/elements.go", "one of these calls brings it in:\n%s", strings.Join(list, "\n"))
+	require.Fail(t, elementTypes+" is in the program: use querySelector and closest of wasm/elements.go", "one of these calls brings it in:\n%s", strings.Join(list, "\n"))
 }
 
 func TestElementLookupsAreFound(t *testing.T) {
