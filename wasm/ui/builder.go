@@ -76,7 +76,7 @@ func (b *Builder) drawGroup(key string, stamp any, animated []vdom.Attr, draw fu
 	}
 	b.scene = append(b.scene, b.current)
 	if b.OnlyTimeChanged {
-		b.cache[key] = b.current // EndPicture rebuilds the cache only when the model has changed.
+		b.cache[key] = b.current // EndScene rebuilds the cache only when the model has changed.
 	}
 	b.current = nil
 }

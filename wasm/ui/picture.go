@@ -5,7 +5,7 @@ import "glassraft/wasm/vdom"
 // dividedScene is a scene that records which groups belong to which page part.
 type dividedScene struct {
 	scene      vdom.Scene
-	partStarts []int // the index in scene at which each page part begins; EndPicture appends len(scene)
+	partStarts []int // the index in scene at which each page part begins; EndScene appends len(scene)
 }
 
 // BeginScene starts a new scene after the model has changed.
@@ -51,7 +51,7 @@ func (b *Builder) EndScene() vdom.Scene {
 }
 
 // Shared returns a value that several page parts need, such as the layout of the stage. There is one value for each
-// type T. The first caller creates it, and it is cached until the next BeginPicture.
+// type T. The first caller creates it, and it is cached until the next BeginScene.
 func Shared[T any](b *Builder, create func() *T) *T {
 	for _, value := range b.shared {
 		if found, ok := value.(*T); ok {

@@ -37,7 +37,7 @@ func IsUnsafeToDuplicate(m *core.Message) bool {
 	return m.Raft.GetType() == raftpb.MsgProp && slices.ContainsFunc(m.Raft.GetEntries(), lacksSession)
 }
 
-// RepeatsRequest reports whether a message is a duplicate for which TakesEffectAgain is true.
+// RepeatsRequest reports whether a message is a duplicate for which IsUnsafeToDuplicate is true.
 func RepeatsRequest(m *core.Message) bool { return m != nil && m.ID.Copy > 0 && IsUnsafeToDuplicate(m) }
 
 // lacksSession reports whether an entry holds a request without a session.

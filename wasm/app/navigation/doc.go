@@ -14,7 +14,7 @@
 //
 //	home page      the introduction, a short lesson that starts by itself (see wasm/mode/lesson/intro)
 //	course page    the screen that lists the lessons and challenges; it hides the run, which stays open behind it
-//	first cluster  the cluster with which free play starts (see SetHome)
+//	first cluster  the cluster with which free play starts (see SetFirstCluster)
 //	fresh cluster  a new cluster with the same configuration, but with fewer nodes on a phone
 //	list           an index of the course's lessons, questions or challenges, which is downloaded on demand
 //	question       a frequently asked question about Raft, answered by a lesson's step or a section of the manual

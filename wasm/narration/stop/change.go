@@ -46,7 +46,7 @@ const (
 	RefusesLate
 	IgnoresLate // ignores a leader's message that an election has made obsolete
 	StoresOwn   // a leader saves entries to its own disk
-	Handles     // an event that the user caused, but that has no other change; see Answer
+	Handles     // an event that the user caused, but that has no other change; see ForUserEvent
 	LearnsCommit
 	Applies
 	Skips          // the state machine skips a retried request, or rejects an entry

@@ -208,7 +208,7 @@ func asksForVote(m *core.Message) bool {
 	return m.Raft.GetType() == raftpb.MsgVote || m.Raft.GetType() == raftpb.MsgPreVote
 }
 
-// isPassing computes Stop.IsPassing. It reports whether all that has happened since the election is the replication of
+// isPassing computes Stop.IsRoutine. It reports whether all that has happened since the election is the replication of
 // the new leader's empty entry, and that replication is about to continue.
 func (f *fold) isPassing() bool {
 	s, steps := f.mainChange, []Kind{StoresOwn, Accepts, Stores, Commits, LearnsCommit, Applies}
