@@ -10,9 +10,10 @@ import (
 
 // Rule is a rule of Raft that can be switched off, to show what it is for. The library's code is unchanged: the driver
 // alters messages or raft's fields, so that raft decides as it would without the rule. A node lacks only the rules in
-// its Options.Without, and emits RuleIgnored whenever that changes a decision. [Rule.Says] states each rule, and
-// rules_driver.go explains how it is switched off.
+// its Options.Without, and emits RuleIgnored whenever that changes a decision. [Rule.Says] states each rule.
 type Rule uint8
+
+// rules_driver.go explains how each rule is switched off.
 
 const (
 	RuleOneVote Rule = iota

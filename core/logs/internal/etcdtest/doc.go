@@ -53,7 +53,7 @@
 //
 // # Releases
 //
-// source_test.go searches the string literals of etcd, raft and bbolt, in each release that a message is listed for,
-// except 2.2 and 3.0, which the module proxy lacks. release.go pins a late patch release of each minor release, and two
-// for 3.4. To support a new release, add it there, and to the release ranges in cause.Rows.
+// source_test.go in package fact searches the string literals of etcd, raft and bbolt, in each release that a message
+// is listed for, except 2.2 and 3.0, which the module proxy lacks. release.go pins a late patch release of each minor
+// release, and two for 3.4. To support a new release, add it there, and to the release ranges in cause.Rows.
 package etcdtest
