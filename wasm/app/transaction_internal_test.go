@@ -23,7 +23,7 @@ import (
 // notCompared lists the fields that a rollback need not restore, by their type and name, with the reason.
 var notCompared = map[string]string{
 	"autosave.Model.saver":        "a cache, which OnRollback discards if it is stale",
-	"player.Model.order":          "a cache of the positions of events",
+	"player.Model.eventNumbers":   "a cache of the positions of events",
 	"session.caption.moments":     "a cache, which checks itself against the history",
 	"session.runState.violations": "a cache, which checks itself against the history",
 	"script.Runner.frames":        "a cache of the latest frame",
@@ -72,7 +72,9 @@ func (w walker) walk(path string, v reflect.Value) {
 		for i := range v.NumField() {
 			field := v.Type().Field(i)
 			isProtobufCache := !field.IsExported() && strings.HasPrefix(v.Type().String(), "raftpb.")
-			if !isProtobufCache && notCompared[v.Type().String()+"."+field.Name] == "" {
+			if name := v.Type().String() + "." + field.Name; notCompared[name] != "" {
+				w.values[name] = "not compared"
+			} else if !isProtobufCache {
 				w.walk(path+"."+field.Name, v.Field(i))
 			}
 		}
@@ -97,6 +99,14 @@ func differences(a, b map[string]string) []string {
 	all := maps.Clone(a)
 	maps.Copy(all, b)
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(path string) bool { return a[path] == b[path] })
+}
+
+func TestEveryFieldThatIsNotComparedExists(t *testing.T) {
+	t.Parallel()
+	m, err := New(core.Defaults(), 3)
+	require.NoError(t, err)
+	require.NoError(t, m.Update(FileOpened{"x", []byte("glassraft 1\nadd-nodes 1 voters=(1)\nsay One node.\n")}))
+	require.Subset(t, slices.Collect(maps.Keys(contents(m))), slices.Collect(maps.Keys(notCompared)))
 }
 
 func TestAWriteThroughAPointerIsNoticed(t *testing.T) {
