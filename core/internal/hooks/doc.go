@@ -3,7 +3,8 @@
 // changes the variable afterwards. The functions that take a node read it through raftstate.AccessorOf, which package
 // core sets in the same way.
 //
-// Packages check, history, recovery and view import this package, so it can't import them. Their types appear here as any.
+// Packages check, history, recovery and view set these variables, so this package can't import them.
+// Their types appear here as any.
 //
 //	atOnce, afterWrite, reads := hooks.Unsent(node)
 package hooks
