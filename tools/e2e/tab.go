@@ -184,6 +184,9 @@ func Evaluate[T any](t testing.TB, tab *Tab, expression string) T {
 	return value
 }
 
+// TryEvaluate is like Evaluate, but returns the value as JSON, or the error. Use it while the page may be reloading.
+func (tab *Tab) TryEvaluate(expression string) ([]byte, error) { return tab.tab.Evaluate(expression) }
+
 // decode parses a value from the page. If the value is missing, it returns an error, unless the type can be nil.
 func decode[T any](text []byte) (value T, err error) {
 	if len(text) == 0 || string(text) == "null" {

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -28,8 +29,10 @@ func TestLanguageMenuSwitchesAndKeepsTheLesson(t *testing.T) {
 	var fetched, reloaded atomic.Bool
 	var visits atomic.Int32
 	p := startPageAt(t, e2e.Overrides{
-		"/": func(w http.ResponseWriter, _ *http.Request) {
-			visits.Add(1)
+		"/": func(w http.ResponseWriter, r *http.Request) {
+			if strings.Contains(r.Header.Get("Accept"), "text/html") { // The page also fetches itself, to look for an update.
+				visits.Add(1)
+			}
 			_, _ = w.Write(index)
 		},
 		"/zh.json": func(w http.ResponseWriter, _ *http.Request) {

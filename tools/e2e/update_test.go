@@ -2,7 +2,7 @@ package e2e_test
 
 import (
 	"bytes"
-	"context"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	"glassraft/web"
@@ -109,11 +108,8 @@ func (p *page) running() string {
 	p.t.Helper()
 	var running string
 	require.Eventually(p.t, func() bool {
-		p.DoChromedp(p.t, func(ctx context.Context, target *chromedp.Target) (chromedp.Void, error) {
-			running, _ = chromedp.Evaluate[string](`globalThis.running ?? ""`)(ctx, target) // It fails while the page reloads.
-			return chromedp.Void{}, nil
-		})
-		return running != ""
+		value, err := p.TryEvaluate(`globalThis.running ?? ""`) // It fails while the page reloads.
+		return err == nil && json.Unmarshal(value, &running) == nil && running != ""
 	}, 2*time.Minute, 50*time.Millisecond) // The limit only ends a test that hangs.
 	return running
 }
