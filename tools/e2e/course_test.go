@@ -50,9 +50,10 @@ const clipped = `(() => {
 	].filter(Boolean);
 })()`
 
-// controlsOutsideThePicture is JavaScript for the visible controls that are not on the stage or in the logs. The stops count as one.
+// controlsOutsideThePicture is JavaScript for the visible controls that are not on the stage or in the logs. The stops count as one,
+// and so do the links of the questions that the reader has missed in the quiz.
 const controlsOutsideThePicture = `[...document.querySelectorAll("button, input, select, a[href]")]
-	.filter((e) => e.checkVisibility({ visibilityProperty: true }) && !e.closest(".stage, .log, .stops li + li"))
+	.filter((e) => e.checkVisibility({ visibilityProperty: true }) && !e.closest(".stage, .log, .stops li + li, .quiz-result li + li"))
 	.map((e) => e.dataset.testid)`
 
 // checkStep checks what must hold in every step of every lesson.
