@@ -18,7 +18,8 @@ func (n *Node) hasBreak(b Break) bool { return n.config.Options.Breaks.Has(b) }
 // reportBreak records that a deliberate bug has just taken effect.
 func (n *Node) reportBreak(b Break) { n.emit(ContractBroken{Node: n.id, Break: b}) }
 
-// disableBreaks carries out a Mend event. It returns an error if the cluster already has nodes, or was already mended.
+// disableBreaks carries out a Mend event. It returns an error if the cluster already has nodes or has already had a
+// Mend event.
 func (c *Cluster) disableBreaks() error {
 	switch {
 	case len(c.nodes) > 0:
