@@ -1,5 +1,6 @@
-// If the address of a teacher's own lesson is entered again, Firefox clears the state of the history entry without a
-// popstate event. A reload would then start the lesson over. This module puts the state back, which Chromium keeps anyway.
+// history-entry.js keeps the reader's place in a teacher's own lesson when its address is entered again. Firefox then
+// clears the state of the history entry without a popstate event, so a reload would start the lesson over. This module
+// puts the state back. Chromium keeps the state by itself.
 
 const readEntry = () => ({ address: location.href, state: /** @type {unknown} */ (history.state) });
 
