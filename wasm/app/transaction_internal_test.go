@@ -145,6 +145,26 @@ func whatIsRefusedChangesNothing(t *rapid.T) {
 	}
 }
 
+// An action can close the editor's preview and then change the run that the preview was hiding.
+func TestARefusedActionLeavesTheRunBehindThePreviewAlone(t *testing.T) {
+	t.Parallel()
+	m, err := New(core.Defaults(), 3)
+	require.NoError(t, err)
+	require.NoError(t, m.Update(Act{ID: action.NewLesson}))
+	require.True(t, m.Preview.IsOpen())
+	run := m.Session.Run()
+	at, length := run.At(), run.Len()
+	late := errors.New("refused at last")
+	require.ErrorIs(t, m.Atomically(func() error {
+		require.NoError(t, m.route(Act{ID: action.PlayQuiet}))
+		require.Greater(t, run.Len(), length)
+		return late
+	}), late)
+	require.True(t, m.Preview.IsOpen())
+	require.Equal(t, at, run.At())
+	require.Equal(t, length, run.Len())
+}
+
 // someMessage returns a random message of the user, which is often refused.
 func someMessage(m *Model) *rapid.Generator[Msg] {
 	return rapid.Custom(func(t *rapid.T) Msg {

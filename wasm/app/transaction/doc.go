@@ -3,7 +3,7 @@
 //
 // Any error without that mark rolls the whole update back, by restoring a shallow copy of the model. Code that changes
 // the model must therefore replace maps and pointers, and never write through them. The exceptions are caches, the
-// history (see history.History.Try) and the mode (see session.Mode.Savepoint).
+// history (see session.Model.Try) and the mode (see session.Mode.Savepoint).
 //
 //	return transaction.NoRollback(fmt.Errorf("stopped after %d events", n))
 package transaction
