@@ -60,3 +60,15 @@ func TestALeaderLostAThousandTimes(t *testing.T) {
 	require.Contains(t, text, "The most common reason (334 times) was that the disk on S")
 	require.Less(t, len(text), 40_000)
 }
+
+// Each additional election pushes one more term and one more incident out of the report.
+func TestOneOmittedItemIsInTheSingular(t *testing.T) {
+	t.Parallel()
+	all := ""
+	for elections := 22; elections <= 27; elections++ {
+		all += explain(t, read(t, flapping(12*elections, 0)), logs.Options{})
+	}
+	require.Contains(t, all, "1 earlier term is not shown")
+	require.Contains(t, all, "2 earlier terms are not shown")
+	require.Contains(t, all, "1 less serious incident is not shown.")
+}

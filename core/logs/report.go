@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/advice"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
@@ -220,7 +221,8 @@ func (r *Report) passages(script func(*analysis.LeaderGap) string) recording.Rep
 		}
 	}
 	if r.Omitted > 0 {
-		add(recording.Passage{Kind: recording.Note, Text: fmt.Sprintf("%d less serious incidents are not shown.", r.Omitted)})
+		text := fmt.Sprintf("%d less serious %s not shown.", r.Omitted, english.Choose(r.Omitted, "incident is", "incidents are"))
+		add(recording.Passage{Kind: recording.Note, Text: text})
 	}
 	list("Lines that this report cannot explain", r.Unexplained)
 	list("Leaders", r.Leaders)

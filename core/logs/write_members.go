@@ -17,7 +17,7 @@ import (
 func (w *reportWriter) writeLeaders() {
 	shown := w.Cluster.Leaderships
 	if n := len(shown) - incidentsMax; n > 0 {
-		w.out.Leaders = append(w.out.Leaders, w.claim(nil, "%d earlier terms are not shown", n))
+		w.out.Leaders = append(w.out.Leaders, w.claim(nil, "%d earlier %s not shown", n, english.Choose(n, "term is", "terms are")))
 		shown = shown[n:]
 	}
 	for _, r := range shown {
