@@ -1,12 +1,11 @@
 package logs
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
+	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
@@ -28,7 +27,7 @@ func (w *reportWriter) describeCause(f *analysis.Finding, known *analysis.KnownC
 		evidence += ", as in " + quotation
 	case quotation != wording.Redacted:
 		if f.Main { // dropRepeats removes the quotation from the incident.
-			evidence += " (the message is quoted at the top of this report)"
+			evidence += " (the message is quoted earlier in this report)"
 		}
 		log := "The log"
 		if m := w.Cluster.WriterOf(known.Quoted); m != nil && (len(f.Members) > 1 || !strings.Contains(f.Row.Says, "{member}")) {
@@ -85,23 +84,22 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 	return []Claim{verdict}
 }
 
-// listClusterIDs returns a claim for each cluster ID in lines, which lists the members that have that cluster ID.
-func (w *reportWriter) listClusterIDs(lines []*fact.Fact) (claims []Claim) {
-	members, proofs := map[fact.ID][]string{}, map[fact.ID][]*fact.Fact{}
+// listClusterIDs returns a claim that lists the cluster IDs in lines, or nil if they have none. It doesn't say which
+// member has which ID: a line gives the member that the writer expected at an address, and another one may have answered.
+func (w *reportWriter) listClusterIDs(lines []*fact.Fact) []Claim {
+	var ids []string
 	for _, f := range lines {
-		for _, side := range []struct{ cluster, member fact.ID }{{f.Cluster, f.Member}, {f.PeerCluster, f.Peer}} {
-			proofs[side.cluster] = append(proofs[side.cluster], f)
-			if id := w.FormatID(side.member); side.member != 0 && !slices.Contains(members[side.cluster], id) {
-				members[side.cluster] = append(members[side.cluster], id)
+		for _, id := range []fact.ID{f.Cluster, f.PeerCluster} {
+			if text := fmt.Sprintf("%x", id); id != 0 && !slices.Contains(ids, text) {
+				ids = append(ids, text)
 			}
 		}
 	}
-	delete(proofs, 0)
-	for _, id := range slices.Sorted(maps.Keys(proofs))[:min(len(proofs), wording.ListedNamesMax)] {
-		owners := cmp.Or(say.List(wording.ShortenList(members[id], "other")), "a member that the logs don't name")
-		claims = append(claims, w.claim(proofs[id], "The cluster ID %x belongs to %s.", id, owners))
+	if ids == nil {
+		return nil
 	}
-	return claims
+	noun := english.Choose(len(ids), "ID", "IDs")
+	return []Claim{w.claim(lines, "These lines mention the cluster %s %s.", noun, say.List(wording.ShortenList(ids, "other")))}
 }
 
 // commonEndpoints returns the members that take part in every connection that the lines mention, as the writer or as

@@ -1,7 +1,6 @@
 package logs_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -33,13 +32,10 @@ func TestAClusterIDMismatchGivesTheIDsAndTheFlagForNewMembers(t *testing.T) {
 		`"remote-peer-cluster-id":"c1c1c1c1c1c1c1c1","local-member-id":"a1a1a1a1a1a1a1a1","local-member-cluster-id":"d4d4d4d4d4d4d4d4"}` + "\n"}}
 
 	text := explain(t, read(t, mismatch), logs.Options{})
-	require.Contains(t, text, "The cluster ID d4d4d4d4d4d4d4d4 belongs to a1a1a1a1a1a1a1a1.")
-	require.Contains(t, text, "The cluster ID c1c1c1c1c1c1c1c1 belongs to b2b2b2b2b2b2b2b2.")
+	require.Contains(t, text, "These lines mention the cluster IDs d4d4d4d4d4d4d4d4 and c1c1c1c1c1c1c1c1.")
+	require.NotRegexp(t, "c1c1.*b2b2|b2b2.*c1c1", text, "the process that answered need not be the member that was expected")
 	require.Contains(t, text, "`--initial-cluster-state=existing`")
 	require.NotContains(t, text, "no lines about Raft")
-
-	received := log{"etcd.log", strings.Replace(mismatch[0].text, "remote-peer-id", "remote-peer-server-name", 1)}
-	require.Contains(t, explain(t, read(t, []log{received}), logs.Options{}), "c1c1c1c1c1c1c1c1 belongs to a member that the logs don't name")
 
 	require.NotRegexp(t, "a1a1|b2b2|c1c1|d4d4", explain(t, read(t, mismatch), logs.Options{Anonymous: true}))
 }

@@ -99,7 +99,7 @@ func (w *adviser) etcdctlForAll(members []*analysis.Member, arguments string) st
 // etcdctlNotes returns sentences about where to run etcdctl and which environment variables it needs.
 func (w *adviser) etcdctlNotes() (text string) {
 	if !w.knowsSourceURL() {
-		text += " Run the `etcdctl` commands in the following steps on a member that responds."
+		text += " Run the `etcdctl` commands in the following steps on a working member."
 	}
 	if w.Cluster.Release().Before(3_04_000) {
 		text += " Set `ETCDCTL_API=3` first."

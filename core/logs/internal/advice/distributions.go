@@ -35,7 +35,7 @@ var distributions = map[record.Distribution]distribution{
 	record.Talos: {
 		status: "Check the members. `talosctl -n NODES etcd status` is read-only, and shows which member is the leader.",
 		backup: Step{
-			Text: "Make a backup first. Run `talosctl -n NODE etcd snapshot db.snapshot` against a node whose etcd responds.",
+			Text: "Make a backup first. Run `talosctl -n NODE etcd snapshot db.snapshot` against a node whose etcd is working.",
 			Link: talosDocs + "disaster-recovery/",
 		},
 		repairs: map[Repair]Step{
@@ -56,7 +56,7 @@ var distributions = map[record.Distribution]distribution{
 	record.OpenShift: {
 		status: "Check the members. `oc rsh -n openshift-etcd POD etcdctl endpoint status -w table` is read-only, and shows which member is the leader.",
 		backup: Step{
-			Text: "Make a backup first. On one control plane host that responds, run `/usr/local/bin/cluster-backup.sh /home/core/assets/backup`.",
+			Text: "Make a backup first. On one working control plane host, run `/usr/local/bin/cluster-backup.sh /home/core/assets/backup`.",
 			Link: openShiftDocs + "backing-up-etcd.html",
 		},
 		repairs: map[Repair]Step{
@@ -71,7 +71,7 @@ var distributions = map[record.Distribution]distribution{
 	record.K0s: {
 		status: "Check the members. `k0s etcd member-list` is read-only, and responds only on a controller that has a leader.",
 		backup: Step{
-			Text: "Make a backup first. Run `k0s backup --save-path FOLDER` on a controller that responds.",
+			Text: "Make a backup first. Run `k0s backup --save-path FOLDER` on a working controller.",
 			Link: "https://docs.k0sproject.io/stable/backup/",
 		},
 		repairs: map[Repair]Step{
@@ -92,7 +92,7 @@ func rancher(program, service, certificate, docs string) distribution {
 		status: fill("Check the other servers, if there are any. On each server, `etcdctl --cacert {server}/tls/etcd/server-ca.crt --cert {server}/tls/etcd/{certificate}.crt " +
 			"--key {server}/tls/etcd/{certificate}.key endpoint status -w table` is read-only, and shows whether that server has a leader."),
 		backup: Step{
-			Text: fill("Make a backup first. Run `{program} etcd-snapshot save` on a server that responds. On {lost}, run `systemctl stop {service}`, " +
+			Text: fill("Make a backup first. Run `{program} etcd-snapshot save` on a working server. On {lost}, run `systemctl stop {service}`, " +
 				"and copy `{server}/db`, which also holds its snapshots, and `{server}/token`."),
 			Link: docs,
 		},

@@ -137,7 +137,7 @@ func (w *adviser) distributionNote() string {
 
 func (w *adviser) backupStep() Step {
 	save := " snapshot save snapshot-" + w.fileSuffix() + ".db"
-	text := fmt.Sprintf("Run `%s` on a member that responds.", w.sourceEtcdctl()+save)
+	text := fmt.Sprintf("Run `%s` on a working member.", w.sourceEtcdctl()+save)
 	switch {
 	case w.plan.repair == Force: // Without a majority, a member writes nothing, and may never send a snapshot.
 		text = fmt.Sprintf("On %s, run `%s`.", w.source().Name, w.copyData(w.memberServer(w.source())))
