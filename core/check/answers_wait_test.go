@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/internal/coretest"
+	"glassraft/core/script"
 )
 
 func TestReasonOfAPendingRequest(t *testing.T) {
@@ -72,4 +73,41 @@ func TestAWriteMayTakeEffectAlthoughAnotherWasAppliedAtItsIndex(t *testing.T) {
 	require.Equal(t, "in S2's log, but not committed yet", checker.StatusOf(w.C, write).Reason)
 	w.Settle()
 	require.Equal(t, core.Answered, checker.StatusOf(w.C, write).Outcome)
+}
+
+// S5 has forwarded a write, and S1 has put it at index 2. A rule is off, so every copy of that entry counts.
+func TestReasonOfAWriteAfterItsLeaderWasReplacedInAnUnsoundRun(t *testing.T) {
+	t.Parallel()
+	const (
+		appended = "glassraft 1\nconfig async-storage-writes=true without=read-majority\nadd-nodes 5 voters=(1,2,3,4,5)\n" +
+			"campaign 1\nstabilize\npropose 5 set x 1\nstabilize 5\ndeliver-msgs 1\n"
+		sentToS5  = "process-ready 1\ndeliver-msgs drop=(2,3,4)\ncrash 1\n"
+		overtaken = "campaign 2\nstabilize 2 3 4\nexpect S2.applied = 2 and S2.last-term = 2\n"
+	)
+	for name, row := range map[string]struct{ commands, want string }{
+		"no copy is left":          {"crash 1\n" + overtaken, "it will never take effect"},
+		"a copy is not sent yet":   {overtaken + "deliver-msgs 1\nexpect S1.log = [1 2]\n", "not in S5's log"},
+		"a copy is in flight":      {sentToS5 + overtaken, "not in S5's log"},
+		"a copy is only in memory": {sentToS5 + "deliver-msgs 5\n" + overtaken, "in S5's log, but not committed yet"},
+		"a copy is being written": {
+			sentToS5 + "deliver-msgs 5\nprocess-ready 5\n" + overtaken + "deliver-msgs 5\nexpect S5.log = [1 2]\n", "not in S5's log",
+		},
+		"the next leader commits it": {
+			"process-ready 1\ncrash 1\nstabilize\ncampaign 2\nrun until S2.commit = 3 within 1s\nexpect every.applied = 1\n",
+			"committed, but not applied yet",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			file, err := script.Parse(appended + row.commands)
+			require.NoError(t, err)
+			runner, err := script.NewRunner(file)
+			require.NoError(t, err)
+			runner.Mute()
+			for o, more := runner.Step(); more; o, more = runner.Step() {
+				require.NoError(t, o.Err)
+			}
+			c, checker := runner.History().Cluster(), runner.History().Observer().(*check.Checker)
+			require.Equal(t, row.want, checker.StatusOf(c, c.Nodes()[4].Asked().ID).Reason)
+		})
+	}
 }
