@@ -40,6 +40,13 @@ func TestStopsInferNothingFromABrokenGuarantee(t *testing.T) {
 		{"entry-skipped-before-a-read", "applied index has reached it", "has applied that much"},
 		{"acknowledged-before-the-write", "only in memory so far.", "must wait for the disk"},
 		{"one-of-two-was-forwarded", "For one of them: S2 forwarded it", "at S1. S2 forwarded it"},
+		{"only-voter-ignores-its-disk", "so it waits for no other node", "waits only for its disk"},
+		{"split-with-a-forgotten-vote", "The votes are split. No candidate got a majority", "Each node has only one vote"},
+		{"joint-commit-before-the-write", "x=1. It has counted a majority of both the old and the new voters", "’s copy"},
+		{"entry-skipped-by-the-leader", "Its applied index is as high as the read requires", "has applied the log as far"},
+		{"snapshot-of-other-data", "so it sees nothing new in the snapshot", "the snapshot has nothing new"},
+		{"two-leaders-in-a-term", "S3 stores x=1. S1 counts a copy once", "log matches"},
+		{"acknowledged-but-missing", "answers. It has committed the entry", "can’t be lost"},
 	} {
 		t.Run(row.script, func(t *testing.T) {
 			said := openCase(t, row.script).allStops()
@@ -59,6 +66,21 @@ func TestAnIgnoredAppendMayHaveOtherEntries(t *testing.T) {
 	require.Equal(t, "S3 ignores S2’s append request", l.Cards.Description().Headline)
 }
 
+// No property is violated in this run, and no node lacks a rule any more.
+func TestARunStaysUnsoundAfterARestartWithAllRules(t *testing.T) {
+	l := newLecture(t, 3, func(*core.Config) {})
+	l.play("go; crash $F; restart $F without=consistency-check; go; crash $F; restart $F without=none; go; !; propose $L set x 1; go")
+	require.Contains(t, l.text.String(), "it has counted a majority")
+	require.NotContains(t, l.text.String(), "every future leader")
+}
+
+// Without the consistency check, a log's last term need not be its highest.
+func TestARefusedVoteComparesOnlyTheLastEntries(t *testing.T) {
+	said := openCase(t, "refused-for-the-last-term").allStops()
+	require.Contains(t, said, "S3 has a log that ends in a later term than S1’s did")
+	require.Contains(t, said, "S3 and S4 have logs that end in a later term than S1’s did")
+}
+
 func TestCorrectRunsKeepTheirGuarantees(t *testing.T) {
 	for _, row := range []struct {
 		nodes       int
@@ -68,11 +90,14 @@ func TestCorrectRunsKeepTheirGuarantees(t *testing.T) {
 		{3, "go; propose-conf-change $L\nl$F; go", "The change takes effect on each node"},
 		{1, "go", "Its own vote is on disk"},
 		{1, "go; propose $L set x 1; go", "S1 is the only voter, so its copy is all that counts"},
+		{3, "campaign 1; campaign 2; campaign 3; 3", "Each node has only one vote"},
 	} {
 		l := newLecture(t, row.nodes, func(*core.Config) {})
 		l.play(row.steps)
 		require.Contains(t, l.text.String(), row.says)
 	}
+	require.Contains(t, openCase(t, "only-voter-appends").describe(), "the client waits only for its disk")
+	require.Contains(t, openCase(t, "accepted-in-memory").allStops(), "an acknowledgement must wait for the disk")
 }
 
 // Another node may still apply the write, so the stop speaks only of the node that reports the failure.
