@@ -83,6 +83,10 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 			class:   "Student,ID,SIS User ID,SIS Login ID,Section\nジョーンズ メアリー,51013,,,A\n山田 花子,51014,,,A\n",
 			uploads: []string{"ジョーンズメアリー_LATE_51013_20849025_hw.txt", "山田 花子"}, want: "YN",
 		},
+		"a quiz with a modifier letter": {
+			class:   "Student,ID,SIS User ID,SIS Login ID,Section\nジョーンズ メアリー,51013,,,A\n山田 花子,51014,,,A\n",
+			uploads: []string{"ジョーンズメアリー51013_question_12_345_hw.txt", "山田 花子"}, want: "YN",
+		},
 		"a team":               {uploads: []string{"Team Blue_305_assignsubmission_file/a.txt", zoe}, want: "YY---", note: "each member of “Team Blue”"},
 		"a team in any folder": {uploads: []string{"teamred 41872/a.txt", "", "roe/a.txt", ""}, want: "--YYy"},
 		"a team's folder":      {uploads: []string{"Team Blue/a.txt", zoe, "Team Blue/wchen3.txt", "", "Team Red/b.txt", "Sam Roe"}, want: "YyNY-"},
