@@ -97,7 +97,7 @@ func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 	at, entry := n.node(obstacle.At), a.Entry()
 	switch obstacle.Kind {
 	case ledger.Frozen:
-		return say.Join(but, pick(entry.Applied, "it is committed", ""), frozenText(at))
+		return say.Join(but, pick(entry.Applied, n.appliedText(), ""), frozenText(at))
 	case ledger.Deposed:
 		return say.Fill("it came before {node}’s first commit, so the library keeps it until {node} leads again", at.ID())
 	case ledger.CutOffFromLeader:
@@ -122,7 +122,7 @@ func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 		if unacknowledged != 0 {
 			before = pick(r.Voters.IsQuorum(stored), n.copiesText(a), say.Fill("{nodes} stored it", listOf(unacknowledged)))
 		}
-		before = pick(entry.Applied, "it is committed", before)
+		before = pick(entry.Applied, n.appliedText(), before)
 		// Translators: {share} is, for example, "only 2 of 5 voters".
 		return say.Join(but, before, say.Fill("{leader} can count on {share}", at.ID(), shortageText(r)))
 	}
@@ -189,7 +189,7 @@ func (n *Narrator) tellOverdue(r *request, a ledger.Attempt) {
 	if a.IsLeftBehind(n.cluster) {
 		cause = say.Fill("{node} must catch up first, but it was removed, so its leader sends it no entries", r.id.Node)
 	}
-	n.tellRequest(r, what, join(pick(a.TookEffect(), "it is committed", ""), cause))
+	n.tellRequest(r, what, join(pick(a.TookEffect(), n.appliedText(), ""), cause))
 }
 
 // fullWindows returns the voters to which a leader can't send an uncommitted entry until they acknowledge earlier ones.

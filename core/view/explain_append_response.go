@@ -101,13 +101,14 @@ func (r responseExplainer) explainCommit() string {
 	}
 	hasEntry := func(id core.NodeID) bool { return r.after.hasEntryOnDisk(id, r.id, commit) }
 	missing := slices.DeleteFunc(slices.Clone(holders), hasEntry)
-	if len(missing) > 0 {
-		return say.Sentences(arrives,
-			say.Fill("{leader} counts a {majority} ({voters}) for index {index}, so everything up to there is committed.", r.m.To, quorum, voters, commit),
-			say.Count(len(missing), "But {nodes} doesn’t have that entry on disk.", "But {nodes} don’t have that entry on disk.", english.ListValues(missing)))
-	}
+	counts := say.Fill("{leader} counts a {majority} ({voters}) for index {index}, so everything up to there is committed.", r.m.To, quorum, voters, commit)
 	var template say.Text
 	switch {
+	case len(missing) > 0:
+		return say.Sentences(arrives, counts,
+			say.Count(len(missing), "But {nodes} doesn’t have that entry on disk.", "But {nodes} don’t have that entry on disk.", english.ListValues(missing)))
+	case r.after.mayHideOtherEntry(holders, commit):
+		return say.Sentences(arrives, counts)
 	case r.ignoresRule(core.RuleOwnTermCommit):
 		template = say.Text("A {majority} ({voters}) now has index {index} on disk. That entry is from an earlier term, but {leader} commits it all the same.")
 	case r.commitsEarlierTerms():

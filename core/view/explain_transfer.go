@@ -35,7 +35,7 @@ func describeTransferStart(s nodeStep, to core.NodeID) string {
 	case logged.Contains(s.effects, "sends MsgTimeoutNow to %x immediately as %x already has up-to-date log", uint64(to), uint64(to)):
 		return say.Fill("{leader} takes no more proposals. {successor} has already acknowledged the last entry, so {leader} will tell it to campaign at once.", s.id, to)
 	case logged.Contains(s.effects, "starts to transfer leadership to"):
-		return say.Fill("{leader} takes no more proposals until {successor} has every entry and takes over, or until an election timeout has passed.", s.id, to)
+		return say.Fill("{leader} takes no more proposals until {successor} has acknowledged the last entry and takes over, or until an election timeout has passed.", s.id, to)
 	case logged.Contains(s.effects, logged.TransferToLearner):
 		return say.Fill("{successor} is a learner and can’t lead, so {leader} stays the leader.", to, s.id)
 	case logged.Contains(s.effects, logged.TransferRepeated):

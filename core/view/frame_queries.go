@@ -166,6 +166,14 @@ func (f *Frame) hasEntryOnDisk(id, reference core.NodeID, i core.Index) bool {
 	return held && e.OnDisk && (!known || e.isSameAs(want))
 }
 
+// mayHideOtherEntry reports whether the run is unsound, and one of the nodes has a snapshot that covers index i. Such a
+// snapshot may hold the result of an entry other than the leader's, and the frame can't tell.
+func (f *Frame) mayHideOtherEntry(nodes []core.NodeID, i core.Index) bool {
+	return f.unsound && slices.ContainsFunc(f.Nodes, func(n Node) bool {
+		return slices.Contains(nodes, n.ID) && i <= max(n.Log.Compacted.Index, n.Log.Snapshot.ID.Index)
+	})
+}
+
 // isSameAs reports whether two entries are equal. It compares the contents as well as the IDs, because in an unsound
 // run two leaders of one term can create different entries with the same ID.
 func (e Entry) isSameAs(other Entry) bool {
