@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
@@ -85,7 +84,8 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 }
 
 // listClusterIDs returns a claim that lists the cluster IDs in lines, or nil if they have none. It doesn't say which
-// member has which ID: a line gives the member that the writer expected at an address, and another one may have answered.
+// member has which ID: a line gives the member that the writer expected at an address, but a different process may have
+// answered. The list can be incomplete, because not every line's IDs are parsed.
 func (w *reportWriter) listClusterIDs(lines []*fact.Fact) []Claim {
 	var ids []string
 	for _, f := range lines {
@@ -98,8 +98,7 @@ func (w *reportWriter) listClusterIDs(lines []*fact.Fact) []Claim {
 	if ids == nil {
 		return nil
 	}
-	noun := english.Choose(len(ids), "ID", "IDs")
-	return []Claim{w.claim(lines, "These lines mention the cluster %s %s.", noun, say.List(wording.ShortenList(ids, "other")))}
+	return []Claim{w.claim(lines, "The cluster IDs involved include %s.", say.List(wording.ShortenList(ids, "other")))}
 }
 
 // commonEndpoints returns the members that take part in every connection that the lines mention, as the writer or as

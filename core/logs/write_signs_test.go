@@ -32,7 +32,7 @@ func TestAClusterIDMismatchGivesTheIDsAndTheFlagForNewMembers(t *testing.T) {
 		`"remote-peer-cluster-id":"c1c1c1c1c1c1c1c1","local-member-id":"a1a1a1a1a1a1a1a1","local-member-cluster-id":"d4d4d4d4d4d4d4d4"}` + "\n"}}
 
 	text := explain(t, read(t, mismatch), logs.Options{})
-	require.Contains(t, text, "These lines mention the cluster IDs d4d4d4d4d4d4d4d4 and c1c1c1c1c1c1c1c1.")
+	require.Contains(t, text, "The cluster IDs involved include d4d4d4d4d4d4d4d4 and c1c1c1c1c1c1c1c1.")
 	require.NotRegexp(t, "c1c1.*b2b2|b2b2.*c1c1", text, "the process that answered need not be the member that was expected")
 	require.Contains(t, text, "`--initial-cluster-state=existing`")
 	require.NotContains(t, text, "no lines about Raft")
