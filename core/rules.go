@@ -229,5 +229,5 @@ func (o Options) Mended() Options {
 	return o
 }
 
-// RestoredRules returns the rules that the options of some node would switch off, but that a Mend event keeps on.
+// RestoredRules returns the rules that the options of some node would switch off, but that a Mend event keeps switched on.
 func (c *Cluster) RestoredRules() Rules { return c.restoredRules }

@@ -9,7 +9,8 @@ let previous = readEntry();
 if ("navigation" in globalThis) {
   navigation.addEventListener("currententrychange", () => {
     const isCleared = history.state === null && previous.state !== null && location.href === previous.address;
-    if (isCleared && location.hash.startsWith("#lesson1.")) {
+    const isLessonInLink = location.hash.startsWith("#lesson1."); // see IsLesson in wasm/app/link
+    if (isCleared && isLessonInLink) {
       history.replaceState(previous.state, "");
     }
     previous = readEntry();
