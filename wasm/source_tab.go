@@ -30,6 +30,9 @@ func (p *page) syncSourceTab() {
 		}
 		return
 	}
+	if !wasOpen && s.sender.Command.Name == "" {
+		s.sender.Command.Name = mirror.CommandReveal
+	}
 	if s.update.IsUndefined() {
 		s.update, s.request = js.FuncOf(p.nextSourceUpdate), p.guardedFunc(p.onSourceRequest)
 	}

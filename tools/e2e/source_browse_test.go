@@ -52,11 +52,6 @@ func TestSlowSourceShowsTheChosenAnswerOnAPhone(t *testing.T) {
 	p.WaitUntil(t, query(testID("browse-source"))+" !== null")
 	p.tap(testID("browse-source"))
 	p.waitText("source-entries", "Elections")
-	// Nothing may cover the answer, such as the footer, and neither its frame nor the window may cut it off.
-	const isSeen = `((element) => {
-		const { left, top, bottom } = element.getBoundingClientRect();
-		return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + 2, y)));
-	})`
 	for _, key := range []string{"question0", "question12", "question12"} {
 		entry := `[data-testid="source-entry"][data-arg="` + key + `"]`
 		evaluate[any](p, "scrollTo(0, 0)")

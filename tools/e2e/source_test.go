@@ -4,9 +4,17 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
+
+// isSeen is a JavaScript function that reports whether nothing covers an element, such as the footer, and neither its
+// frame nor the window cuts it off.
+const isSeen = `((element) => {
+	const { left, top, bottom } = element.getBoundingClientRect();
+	return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + 2, y)));
+})`
 
 // waitForSource waits until the tab Source shows the page's event.
 func (p *page) waitForSource() {
@@ -32,4 +40,40 @@ func TestSourceLoadsOnDemandAndFollowsTheSteps(t *testing.T) {
 	require.Greater(t, tab.Width*tab.Height, 700*500.0)
 	p.key(kb.ArrowLeft)
 	p.waitForSource()
+}
+
+func TestSlowSourceOpensAtTheLineBehindAStuckWrite(t *testing.T) {
+	t.Parallel()
+	const line = `.source-lines [aria-current="step"]`
+	for name, size := range map[string]func(*page){
+		"wide":  viewport(1366, 768),
+		"phone": viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch),
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := openPage(t, size)
+			for _, command := range []string{"run until leader != none", "run for 100ms", "partition 1", "propose 1 set x 1"} {
+				p.callText("do", command)
+			}
+			for !strings.Contains(p.text("stop-headline"), "x=1 is stuck") {
+				p.press("next")
+				p.waitUntilStill()
+			}
+			before := p.position()
+			requireLine := func() {
+				p.WaitUntil(t, query(line)+" !== null && "+isSeen+"("+query(line)+")")
+				require.Contains(t, p.texts(line)[0], "at.index > l.committed")
+				require.Contains(t, p.text("source-place"), "maybeCommit")
+			}
+
+			p.key("v") // without a link to the line
+			requireLine()
+			p.key("v")
+			p.openTab("why")
+			link := ".why " + testID("source-at")
+			require.True(t, evaluate[bool](p, isSeen+"("+query(link)+")"))
+			p.click(link)
+			requireLine()
+			require.Equal(t, before, p.position())
+		})
+	}
 }

@@ -27,6 +27,9 @@ func (m *Model) Draw() vdom.Scene {
 	if !m.browsing {
 		m.drawNotices(g, all, rows)
 	}
+	if hasEvent && m.view.Heading != "" {
+		g.AddText(all, Root+".heading", "p", m.view.Heading, "class", "source-heading", "data-testid", "source-heading")
+	}
 	hasTree := hasEvent && len(m.event.Calls) > 0
 	columns := g.Add(all, Root+".columns", "div", "class", "source-columns"+when(hasTree || m.browsing, " two")+when(m.at.file == nil, " empty"))
 	switch {

@@ -28,6 +28,12 @@ var linkCommands = commands{
 		}
 		m.listing.focus()
 	}),
+	mirror.CommandReveal: withoutRequest(func(m *Model, _ string) {
+		if m.at.line != nil {
+			m.moves++
+			m.listing.reveal()
+		}
+	}),
 	mirror.CommandQuestions: withoutRequest(func(m *Model, _ string) {
 		m.browsing, m.browse = true, browseState{runs: m.browse.runs}
 		m.moveTo(position{})

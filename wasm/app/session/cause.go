@@ -1,0 +1,80 @@
+package session
+
+import (
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/story"
+	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/situation"
+	"glassraft/wasm/narration/stop"
+)
+
+// Cause returns the description of the earlier event that is behind the headline, or nil. Why, Figure 2 and Source
+// explain that event, and the run stays where it is. Its Topic says how the event is related to the headline.
+func (m *Model) Cause() *narration.Description {
+	if m.caption.causeOf != m.headline() {
+		return nil
+	}
+	return m.caption.cause
+}
+
+// headline returns the situation or the description that the caption shows.
+func (m *Model) headline() any {
+	if now := m.Situation(); now != nil {
+		return now
+	}
+	return m.Description()
+}
+
+// updateCause finds the Cause whenever the headline has changed. Only free play has causes.
+func (m *Model) updateCause() (err error) {
+	c := &m.caption
+	if c.causeOf == m.headline() {
+		return nil
+	}
+	c.cause, c.causeOf = nil, m.headline()
+	event, topic := m.findCause()
+	if event == history.Start {
+		return nil
+	}
+	if c.cause, err = narration.TellEvent(m.history, event, m.Moments()); err != nil {
+		return err
+	}
+	switch {
+	case topic != "":
+		c.cause.Topic = topic
+	case c.cause.Decision != nil:
+		c.cause.Topic = "The decision behind it"
+	default: // The search may have given up, so don't claim that no node decided anything.
+		c.cause.Topic = "A related event"
+	}
+	return nil
+}
+
+// findCause returns the event behind the headline, or history.Start. topic is "" if the event needs no special heading.
+func (m *Model) findCause() (event history.EventID, topic say.Text) {
+	switch d, now := m.Description(), m.Situation(); {
+	case now != nil:
+		return now.Event, ""
+	case d == nil, !m.isFreePlay():
+		return history.Start, ""
+	case !d.Broken:
+		return situation.BehindStop(m.situationRun(situation.Lull), d.Stop), ""
+	case d.Stop.MainChange.Kind == stop.Broken && d.Stop.MainChange.Item.Last.Kind != story.KindViolation:
+		return history.Start, "" // A panic or a driver's bug shows in the stop's own event.
+	default: // The run doesn't record which decision led to a violation, so the heading doesn't claim that.
+		return m.firstIgnoredRule(d.Stop.Event), "Where a rule was first ignored"
+	}
+}
+
+// firstIgnoredRule returns the first event, up to an event of the branch, in which a switched-off rule changed a
+// decision.
+func (m *Model) firstIgnoredRule(upTo history.EventID) history.EventID {
+	told := m.history.Story(upTo)
+	for i := range told.Len() {
+		if item := told.Item(i); item.Last.Kind == story.KindIgnoredRule {
+			return m.history.Line()[item.Event-1]
+		}
+	}
+	return history.Start
+}
