@@ -39,11 +39,13 @@ func TestSlowEveryLesson(t *testing.T) {
 }
 
 // clipped is JavaScript for the parts of a lesson that are cut off. The previous text may scroll away. Up to 2 pixels are white space.
+// The quiz's result is exempt from the rule that a step fits its column. It lists up to 13 questions, so it scrolls with the
+// column, and the rest of its step must fit.
 const clipped = `(() => {
 	const find = (selector) => document.querySelector(selector);
 	const overflows = (e) => e.scrollHeight - e.clientHeight > 2 || e.scrollWidth - e.clientWidth > 2;
 	return [
-		find(".said").offsetHeight > find(".say").clientHeight && "the text",
+		find(".said").offsetHeight - (find(".quiz-result")?.offsetHeight ?? 0) > find(".say").clientHeight && "the text",
 		find(".decision") !== null && overflows(find(".say")) && "the card",
 		...[...document.querySelectorAll(".decision .test")].filter(overflows).map((e) => e.textContent),
 		...` + visibleCells + `.Cut,

@@ -133,3 +133,13 @@ func TestNoButtonTakesThePlaceOfReadOnInAQuestion(t *testing.T) {
 	require.True(t, p.visible(testID("lesson-skip")))
 	require.Less(t, evaluate[float64](p, query(testID("lesson-skip"))+".getBoundingClientRect().right"), left)
 }
+
+func TestReadOnShowsTheWholeResultOfTheQuiz(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "quiz.the-end", 1366, 768)
+	require.Equal(t, 13, p.count("lesson-missed"))
+	p.requireInView(query(".quiz-result button"))
+	require.True(t, evaluate[bool](p, `[...document.querySelectorAll(".quiz-result, .quiz-result ul")].every((e) => e.scrollHeight <= e.clientHeight)`),
+		"the result has no scroll box of its own")
+	require.Empty(t, evaluate[struct{ Unseen []string }](p, readWithMainButton).Unseen)
+}

@@ -65,6 +65,12 @@ func (m *Model) RecordVerdict(quiz, step string, v Verdict) {
 	}
 }
 
+// QuestionNumber returns the Miss.Number of the question at a step, and the number of questions. It parses the quiz.
+func (m *Model) QuestionNumber(quiz string, step int) (number, total int) {
+	list := m.questions(quiz)
+	return 1 + slices.IndexFunc(list, func(q question) bool { return q.stepNumber == step }), len(list)
+}
+
 // Score is the result of the current attempt at a quiz.
 type Score struct {
 	Right, Questions int

@@ -18,6 +18,7 @@ func drawQuizResult(b *ui.Builder, m *app.Model, parent string) {
 	box := b.Add(parent, "lesson.result", "div", "class", "quiz-result", "data-testid", "lesson-result")
 	b.Text(box, box+".score", "h3", say.Fill("This attempt: {right} of {total} right", score.Right, score.Questions),
 		"data-testid", "lesson-score")
+	b.ActionButton(box, m, action.RetakeQuiz, "")
 	if len(score.Missed) > 0 {
 		b.Add(box, box+".list", "ul")
 	}
@@ -34,7 +35,6 @@ func drawQuizResult(b *ui.Builder, m *app.Model, parent string) {
 		b.Text(item, item+".question", "p", p.TextAt(q.Step))
 		drawTeachingLesson(b, m, item, item+".lesson", q.Lesson)
 	}
-	b.ActionButton(box, m, action.RetakeQuiz, "")
 }
 
 // drawTeachingLesson draws a link to the lesson that teaches an answer.

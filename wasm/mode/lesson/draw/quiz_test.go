@@ -205,3 +205,36 @@ func TestOtherLessonsAreNotScored(t *testing.T) {
 	require.Empty(t, s.texts("lesson-score"))
 	require.NotContains(t, *s.progress, ":attempt:")
 }
+
+func TestTheResultBeginsWithTheScoreAndTheRetake(t *testing.T) {
+	t.Parallel()
+	s := newStudent(t, "", "lesson.quiz")
+	s.finishWith(0)
+	require.Regexp(t, `^This attempt: 0 of 13 right \| Take the quiz again \| Question 1: skipped`, scenetest.Words(s.Model, "lesson.result"))
+}
+
+func TestAHintLeavesTheResultInPlace(t *testing.T) {
+	t.Parallel()
+	s := newStudent(t, "", "lesson.quiz")
+	s.finishWith(0)
+	s.act(action.LessonHint)
+	require.Len(t, s.texts("lesson-task-note"), 1)
+	s.requireScore(0)
+}
+
+func TestAQuestionShowsTheNumberThatTheResultUses(t *testing.T) {
+	t.Parallel()
+	s := newStudent(t, "", "lesson.quiz")
+	for number := 1; number <= 13; number++ {
+		s.goToQuestion(number)
+		require.Equal(t, []string{fmt.Sprintf("Question %d of 13", number)}, s.texts("lesson-question-number"))
+		s.answer(number, number != 7)
+	}
+	s.finishWith(12)
+	require.Equal(t, []string{"Question 7: wrong"}, s.texts("lesson-missed"))
+
+	s.act(action.OpenLesson, "leader-crash")
+	s.goToQuestion(1)
+	require.True(t, s.Lessons.IsAsking())
+	require.Empty(t, s.texts("lesson-question-number"), "other lessons have no result")
+}
