@@ -59,6 +59,7 @@ func (m *Model) EncodeAchievements() string { return m.encodedAchievements }
 func (m *Model) MergeAchievements(text string) {
 	if words, is := strings.CutPrefix(text, achievementsHeader); is {
 		m.achieve(strings.Fields(words)...)
+		m.finishQuizzes()
 	}
 }
 
@@ -95,7 +96,7 @@ func (m *Model) RecordTask(lesson string) {
 }
 
 func (m *Model) finishIfComplete(lesson string) {
-	if r, opened := m.progress[lesson]; opened && m.hasAchieved(lesson+readSuffix) && len(m.Unanswered(lesson)) == 0 {
+	if r, opened := m.progress[lesson]; opened && m.hasAchieved(lesson+readSuffix) && len(m.OpenQuestions(lesson)) == 0 {
 		r.Done = true
 		m.RecordProgress(lesson, r)
 	}
@@ -127,10 +128,12 @@ func (m *Model) questions(lesson string) (list []question) {
 	return list
 }
 
-// Unanswered returns the numbers of the steps, from 1, whose questions the reader has never answered. It parses the lesson.
-func (m *Model) Unanswered(lesson string) (steps []int) {
+// OpenQuestions returns the numbers of the steps, from 1, whose questions the reader has never answered. In a quiz, a
+// skip is final, so a question that was skipped in any attempt isn't open. It parses the lesson.
+func (m *Model) OpenQuestions(lesson string) (steps []int) {
 	for _, q := range m.questions(lesson) {
-		if !m.hasAchieved(lesson + answeredInfix + q.stepName) {
+		isSkip := func(verdict string) bool { return strings.HasSuffix(verdict, ":"+q.stepName+":"+string(Skipped)) }
+		if !m.hasAchieved(lesson+answeredInfix+q.stepName) && !slices.ContainsFunc(m.achievedWith(lesson+attemptInfix), isSkip) {
 			steps = append(steps, q.stepNumber)
 		}
 	}
@@ -155,7 +158,7 @@ func (m *Model) ResumeStep(lesson string, steps int) int {
 		return 1
 	}
 	if r.Step == r.Steps || m.hasAchieved(lesson+readSuffix) {
-		if skipped := m.Unanswered(lesson); len(skipped) > 0 {
+		if skipped := m.OpenQuestions(lesson); len(skipped) > 0 {
 			return skipped[0]
 		}
 	}

@@ -1,6 +1,7 @@
 package course_test
 
 import (
+	"encoding/json"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -29,6 +30,38 @@ func TestALessonIsFinishedOnceItIsReadAndAnswered(t *testing.T) {
 	require.Equal(t, "a:4/4*", m.EncodeProgress())
 	require.Equal(t, "glassraft progress 1\na:answered:2\na:answered:3\na:finished\na:read\na:right:2\na:task\na:wrong:3", m.EncodeAchievements())
 	require.Zero(t, before.Chapters()[0].Done, "a rollback restores the progress")
+}
+
+func TestAStoredSkipFinishesAQuiz(t *testing.T) {
+	t.Parallel()
+	index, err := json.Marshal([]web.Lesson{{Name: "a", Text: twoQuestions, Questions: 2}})
+	require.NoError(t, err)
+	for name, row := range map[string]struct {
+		stored string
+		isDone bool
+	}{
+		"skipped":                       {"a:read a:attempt:1:3:skipped", true},
+		"skipped in an earlier attempt": {"a:read a:attempt:1:3:skipped a:attempt:2", true},
+		"jumped over":                   {"a:read a:attempt:1:2:right", false},
+		"not read to the end":           {"a:attempt:1:3:skipped", false},
+		"not a quiz":                    {"a:read", false},
+	} {
+		for _, order := range []string{"LPA", "PAL", "ALP"} { // of the lessons, the progress and the achievements
+			var m course.Model
+			for _, part := range order {
+				switch part {
+				case 'L':
+					m.Store(course.File{Path: web.LessonsIndex, Content: index})
+				case 'P':
+					m.DecodeProgress("a:4/4")
+				case 'A':
+					m.MergeAchievements("glassraft progress 1\na:answered:2 " + row.stored)
+				}
+			}
+			progress, _ := m.ProgressIn("a")
+			require.Equal(t, row.isDone, progress.Done, "%s, %s", name, order)
+		}
+	}
 }
 
 func TestAchievementsMergeAndFollowANewName(t *testing.T) {

@@ -48,6 +48,7 @@ type Item struct {
 	Progress
 	Read            bool // they have reached its end
 	Answered        int  // the number of its questions that they have answered
+	Open            int  // the number of its open questions; zero unless it is read, but not finished
 	TaskSolved      bool // they have reached the goals of its "Try it yourself"
 	ChallengeSolved bool // they have solved the challenge at the end of the lesson
 
@@ -65,6 +66,9 @@ func (m *Model) items() []Item {
 		item.Progress, _ = m.ProgressIn(l.Name)
 		item.Read = m.hasRead(l.Name)
 		item.Answered = min(len(m.achievedWith(l.Name+answeredInfix)), l.Questions)
+		if item.Read && !item.Done {
+			item.Open = len(m.OpenQuestions(l.Name))
+		}
 		item.TaskSolved = m.hasAchieved(l.Name + taskSuffix)
 		_, item.ChallengeSolved = m.SolvedIn(l.Challenge)
 		if m.hasEndedAttempt(l.Name) {

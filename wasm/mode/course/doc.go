@@ -18,7 +18,8 @@
 //	ending       the summary screen that follows the last lesson of the path
 //	place        a lesson and a step in it, as named by a link or a button
 //	read         describes a lesson whose last step the reader has reached
-//	finished     describes a lesson that is read, and whose questions have all been answered; also called done
+//	open         describes a question that the reader has neither answered nor, in a quiz, skipped
+//	finished     describes a lesson that is read, and has no open question; also called done
 //	task         the "Try it yourself" exercise of a lesson
 //	quiz         a lesson whose questions are scored; each question names the lesson that teaches its answer
 //	achievement  a stored string that records one thing that the reader has done
@@ -36,7 +37,7 @@
 //   - LESSON:attempt:N: they have begun attempt N at a quiz. The highest number is the current attempt. The first
 //     attempt is implicit.
 //   - LESSON:attempt:N:STEP:VERDICT: the question at this step counts as right, wrong or skipped in that attempt.
-//   - LESSON:finished: they have read it and answered every question, or an earlier release counted it as finished.
+//   - LESSON:finished: they have read it and left no question open, or an earlier release counted it as finished.
 //   - LESSON:task: they have reached the goals of its task.
 //   - challenge.NAME:solved:MOVES: they have solved the challenge in this number of moves; the lowest number counts.
 //

@@ -15,7 +15,7 @@ import (
 type Progress struct {
 	Step  int  // the last visited step, from 1
 	Steps int  // the number of steps
-	Done  bool // the reader has finished it: they have reached its end, and answered every question
+	Done  bool // the reader has finished it: they have reached its end, and no question is open
 }
 
 // ProgressIn returns the progress in a lesson, or false if it was never opened.
@@ -76,7 +76,7 @@ func (m *Model) DecodeProgress(text string) {
 }
 
 // migrateProgress transfers the progress in renamed or merged lessons to the lessons that replaced them (see
-// web.Lesson.Was). It never reduces the progress that a new lesson already has.
+// web.Lesson.Was). It never reduces the progress that a new lesson already has. It also calls finishQuizzes.
 func (m *Model) migrateProgress() {
 	progress := maps.Clone(m.progress) // Copy on write: a rollback may restore a model that shares the old map.
 	for _, l := range m.Lessons {
@@ -99,6 +99,7 @@ func (m *Model) migrateProgress() {
 		}
 	}
 	m.progress, m.encodedProgress = progress, encodeProgress(progress)
+	m.finishQuizzes()
 }
 
 // matchingStep maps oldStep of the lesson old, which was merged into l, to a step of l. It also returns the number of

@@ -62,6 +62,16 @@ func (m *Model) Verdict(quiz, step string) Verdict {
 func (m *Model) RecordVerdict(quiz, step string, v Verdict) {
 	if !m.Verdict(quiz, step).IsFinal() {
 		m.achieve(m.verdictWord(quiz, step, v))
+		m.finishIfComplete(quiz)
+	}
+}
+
+// finishQuizzes finishes the quizzes that an earlier release left unfinished because of a skipped question.
+func (m *Model) finishQuizzes() {
+	for _, l := range m.Lessons {
+		if !m.progress[l.Name].Done && m.hasAttempt(l.Name) {
+			m.finishIfComplete(l.Name)
+		}
 	}
 }
 

@@ -265,7 +265,7 @@ func progressText(l course.Item) say.Text {
 	case l.Done:
 		return "finished"
 	case l.Read:
-		return say.Count(max(l.Questions-l.Answered, 1), "{n} question left", "{n} questions left")
+		return say.Count(max(l.Open, 1), "{n} question left", "{n} questions left")
 	}
 	return say.Fill("step {number} of {total}", l.Step, l.Steps)
 }

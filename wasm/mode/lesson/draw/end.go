@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawLessonEnd says what the reader has learned, and what comes next. If they have skipped questions, a button leads
+// drawLessonEnd says what the reader has learned, and what comes next. If they have left questions open, a button leads
 // to the first of those.
 func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
 	if m.Lessons.IsAtLinkedStep() { // The reader has jumped here without reading the lesson.
@@ -31,7 +31,7 @@ func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
 		return
 	}
 	if r, _ := m.Course.ProgressIn(p.Lesson); !r.Done {
-		if skipped := m.Course.Unanswered(p.Lesson); len(skipped) > 0 {
+		if skipped := m.Course.OpenQuestions(p.Lesson); len(skipped) > 0 {
 			b.Text(box, "lesson.unanswered", "button", say.Count(len(skipped), "{n} question to go", "{n} questions to go"), "type", "button", "class", "link",
 				"data-act", string(action.LessonGoTo), "data-arg", strconv.Itoa(skipped[0]), "data-testid", "lesson-unanswered",
 				"title", "Answer every question to finish the lesson")

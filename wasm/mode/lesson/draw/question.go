@@ -9,6 +9,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/mode/course"
 	"glassraft/wasm/mode/lesson/player"
 	"glassraft/wasm/ui"
 )
@@ -107,7 +108,8 @@ func drawFeedback(b *ui.Builder, m *app.Model, parent string, step int, f player
 		b.Text(p, p+".text", "span", f.Chosen)
 		drawWhy(b, mistake, mistake+".why", f.Why)
 		line("The answer is")
-	case m.Appearance.Presenting, lesson != "" && !slices.Contains(m.Course.Unanswered(lesson), step-1):
+	case m.Appearance.Presenting, lesson != "" && !slices.Contains(m.Course.OpenQuestions(lesson), step-1) &&
+		m.Course.Verdict(lesson, m.Lessons.Player().StepNames()[step-2]) != course.Skipped:
 		line("The answer:")
 	default:
 		line("Skipped. The answer:")

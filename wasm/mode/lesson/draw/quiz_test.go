@@ -238,3 +238,27 @@ func TestAQuestionShowsTheNumberThatTheResultUses(t *testing.T) {
 	require.True(t, s.Lessons.IsAsking())
 	require.Empty(t, s.texts("lesson-question-number"), "other lessons have no result")
 }
+
+func TestASkippedQuestionOfTheQuizIsNotLeftToDo(t *testing.T) {
+	t.Parallel()
+	s := newStudent(t, "", "lesson.quiz")
+	s.goToQuestion(1)
+	s.act(action.LessonContinue)
+	require.Contains(t, scenetest.Words(s.Model, "lesson.foretold"), "Skipped. The answer:")
+	for number := 3; number <= 13; number++ {
+		s.answer(number, true)
+	}
+	s.finishWith(11)
+	require.Equal(t, []string{"1 question to go"}, s.texts("lesson-unanswered"), "question 2 can still earn a point")
+
+	s.goToQuestion(2)
+	s.act(action.ListLessons)
+	require.Equal(t, []string{"1 question left"}, s.texts("reached.quiz"))
+	s.act(action.CloseCourse)
+
+	s.act(action.LessonContinue)
+	s.finishWith(11)
+	require.Empty(t, s.texts("lesson-unanswered"))
+	progress, _ := s.Course.ProgressIn("quiz")
+	require.True(t, progress.Done)
+}
