@@ -183,3 +183,15 @@ func TestTheSituationAndANoticeLeaveThePhonesBarInPlace(t *testing.T) {
 	p.clickNode(2)
 	require.Equal(t, bar, places(), "with a selection")
 }
+
+func TestAPhoneOffersTheSpeedAndTheWayOutOfStorage(t *testing.T) {
+	t.Parallel()
+	p := openPhone(t)
+	p.tap(testID("menu.bar"))
+	require.True(t, p.visible(testID("menu.bar.speed")))
+	p.tap(testID("menu.bar.view.storage"))
+	require.Equal(t, "true", p.attribute("view-storage", "aria-pressed"))
+	require.True(t, p.visible(testID("view-nodes")))
+	p.tap(testID("view-nodes"))
+	require.Equal(t, "true", p.attribute("view-nodes", "aria-pressed"))
+}

@@ -68,3 +68,13 @@ func TestAPhonesMenuHasTheButtonsThatItsFooterLacks(t *testing.T) {
 		require.NotContains(t, wide, string(id))
 	}
 }
+
+// The footer has no room for the speed on a phone, whether it is upright or sideways, or has a panel open.
+func TestTheMenuOffersTheSpeed(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, scenetest.LedCluster, app.Act{ID: action.ToggleMenu, Arg: action.BarMenu})
+	for _, isNarrow := range []bool{false, true} {
+		pagetest.Send(t, m, app.Narrow(isNarrow))
+		require.Contains(t, clickable(m, "menu.bar"), string(action.SetSpeed))
+	}
+}
