@@ -121,5 +121,5 @@ func indexes(first, last core.Index) string {
 
 func entryName(raw *raftpb.Entry) (name string, isNoOp bool) {
 	e := view.EntryOf(raw)
-	return english.Clip(say.Shown(cmp.Or(e.Words(), e.Label)), lettersMax), e.Kind == view.KindNoOp
+	return english.Clip(say.Shown(cmp.Or(e.Words(), say.Text("empty"))), lettersMax), e.Kind == view.KindNoOp
 }
