@@ -23,7 +23,7 @@ func (m *Model) clientActions() []action.Action {
 			Commands: m.propose,
 		},
 		{
-			ID: action.ProposeValue, Label: "Write many …", SubmitLabel: "Write", Key: "p", Help: "Ask the cluster to set a key",
+			ID: action.ProposeValue, Label: "Write many …", SubmitLabel: "Write", Key: "p", Help: "Write many values to a key, one after another",
 			Enabled: m.hasNodeUp,
 			Fields: []action.Field{
 				m.recipientField(),

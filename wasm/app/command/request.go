@@ -15,7 +15,7 @@ func parseRequest(text string) (string, error) {
 	session, rest := cutSession(text)
 	if view.CheckRequest(text) == nil {
 		if long, _ := fsm.ParseCommand(rest); strings.Contains(long.Key, "=") && !strings.Contains(rest, `"`) { // as in set x=1, y=2
-			return "", say.Error("Write it like this: x=5, get x, del x or @anna/1 x=5.")
+			return "", say.Error("Write it like this: x=5, get x or del x. Use @anna/1 x=5 for client anna’s request 1.")
 		}
 		return text, nil
 	}
@@ -32,7 +32,7 @@ func parseRequest(text string) (string, error) {
 	case ok && session != "" && view.CheckRequest(session+"get x") != nil:
 		return "", say.Error("A session needs a short name in plain English letters and a number from 1, as in @anna/1 x=5.")
 	case !isValid, strings.HasPrefix(command.Key, "@"):
-		return "", say.Error("Write it like this: x=5, get x, del x or @anna/1 x=5.")
+		return "", say.Error("Write it like this: x=5, get x or del x. Use @anna/1 x=5 for client anna’s request 1.")
 	case namesSeveralKeys(command):
 		return "", say.Error("Write one key at a time, or type: {request}", suggestion)
 	case command.Verb == fsm.Set && strings.TrimRight(command.Key, operators) != command.Key:

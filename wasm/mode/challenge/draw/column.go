@@ -119,7 +119,7 @@ func drawReasons(b *ui.Builder, parent string, s *game.Mode) {
 		drawLead(b, answer, "challenge.refuted", "box bad", "challenge-refuted", "Not convincing.",
 			cmp.Or(s.Challenge.Reasons[s.Reason].Why, "Keep trying, or look for another reason."), "data-in-view", "yes")
 	}
-	b.Text(parent, "challenge.every", "p", "Every challenge offers this answer, even one that can be solved.", "class", "how")
+	b.Text(parent, "challenge.every", "p", "“This is impossible” is offered even if a challenge can be solved.", "class", "how")
 }
 
 // drawFooter draws the buttons at the bottom of the column. While the player's own unsolved attempt is shown, Undo is

@@ -142,7 +142,7 @@ func TestThePathPointsAtWhatItsTextsSay(t *testing.T) {
 		{lesson: "leader-completeness", step: 16},
 		{lesson: "exactly-once", step: 5, trays: 2},
 		{lesson: "read-index", step: 7, check: "Still the leader", trays: 1},
-		{lesson: "read-index", step: 8, check: "Commit in own term"},
+		{lesson: "read-index", step: 8, check: "Committed an entry from this term"},
 	} {
 		t.Run(fmt.Sprint(row.lesson, row.step), func(t *testing.T) {
 			t.Parallel()

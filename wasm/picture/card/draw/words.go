@@ -31,7 +31,7 @@ func indexValue(i core.Index) value { return value{text: say.Fill("index {index}
 // entryValue returns an entry, drawn as a box with its term as in the log view.
 func entryValue(id core.LogID) value {
 	if id.Term == 0 {
-		return value{text: say.Text("none"), class: "absent"}
+		return value{text: say.Text("no entry"), class: "absent"}
 	}
 	return value{ui.TermText(id.Term), "entry " + ui.TermClass(id.Term)}
 }
@@ -100,7 +100,8 @@ func describeMessageCheck(d *view.Decision, c view.Check) row {
 	case view.CheckMatched:
 		return compareIndexes("Known to match that far?", "", l.Index, r.Index)
 	case view.CheckSnapshotEnd:
-		return compare("Lacks the snapshot’s last entry?", say.Fill("at index {index}", l.Index), entryValue(l), equalitySign(l.Term, r.Term), entryValue(r))
+		head = say.Text("snapshot")
+		return compare("Missing the snapshot’s last entry?", say.Fill("at index {index}", l.Index), entryValue(l), equalitySign(l.Term, r.Term), entryValue(r))
 	case view.CheckPrevious:
 		if l.Index == 0 {
 			return row{question: "Entry before matches?", statement: "the log starts here"}
@@ -128,15 +129,15 @@ func describeLogCheck(d *view.Decision, c view.Check) row {
 		terms.question = "Entry from the current term?"
 		return terms
 	case view.CheckTermCommit:
-		terms.question, terms.note = "Commit in own term?", say.Fill("at index {index}", l.Index)
+		terms.question, terms.note = "Committed an entry from this term?", say.Fill("at index {index}", l.Index)
 		return terms
 	case view.CheckApplied:
-		indexes.question, indexes.headings[0] = "Applied that far?", "needed"
+		indexes.question, indexes.headings[0] = "Applied up to the read index?", "needed"
 	case view.CheckChangeApplied:
 		if l.Index == 0 {
-			return row{question: "Applied that far?", statement: "no earlier change"}
+			return row{question: "Earlier changes applied?", statement: "no earlier change"}
 		}
-		indexes.question, indexes.headings[0] = "Applied that far?", "needed"
+		indexes.question, indexes.headings[0] = "Earlier changes applied?", "needed"
 		indexes.note = say.Fill("a change may be as late as index {index}", l.Index)
 	case view.CheckBehind:
 		// Translators: heads the index up to which the leader guesses that a follower's log matches.

@@ -101,7 +101,7 @@ func TestAReadShowsValuesOnlyOnceItIsAnswered(t *testing.T) {
 	for name, row := range map[string]struct{ script, want string }{
 		"up to date":                 {read, "read x at S1 x=1"},
 		"no value":                   {"read 1 y\nstabilize", "read y at S1 not found"},
-		"committed, but not applied": {newer + commit + "read 3 x\nstabilize", "at first x=1 stale confirmed read x=2"},
+		"committed, but not applied": {newer + commit + "read 3 x\nstabilize", "its copy was x=1 stale confirmed answer x=2"},
 		"no answer yet":              {"read 1 x", "read x at S1 waits"},
 	} {
 		require.Contains(t, chipsOf(pageAfter(t, desktop, write+row.script)), row.want, name)
@@ -128,7 +128,7 @@ func TestAnOlderReadStaysStale(t *testing.T) {
 	t.Parallel()
 	reads := "read 3 x\nstabilize\nread 3 x\nstabilize\n"
 	m := pageAfter(t, stage.Size{Width: 560, Height: 500}, write+split+"propose 3 set x 2\n"+commit+reads)
-	require.Contains(t, chipsOf(m), "read x at S3 at first stale x=2 | read x at S3 x=2")
+	require.Contains(t, chipsOf(m), "read x at S3 its copy was stale x=2 | read x at S3 x=2")
 }
 
 func TestAPhoneCountsWhatHasNoRoom(t *testing.T) {
