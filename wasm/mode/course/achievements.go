@@ -96,7 +96,7 @@ func (m *Model) RecordTask(lesson string) {
 }
 
 func (m *Model) finishIfComplete(lesson string) {
-	if r, opened := m.progress[lesson]; opened && m.hasAchieved(lesson+readSuffix) && len(m.OpenQuestions(lesson)) == 0 {
+	if r, opened := m.progress[lesson]; opened && m.hasAchieved(lesson+readSuffix) && len(m.QuestionsLeft(lesson)) == 0 {
 		r.Done = true
 		m.RecordProgress(lesson, r)
 	}
@@ -128,12 +128,11 @@ func (m *Model) questions(lesson string) (list []question) {
 	return list
 }
 
-// OpenQuestions returns the numbers of the steps, from 1, whose questions the reader has never answered. In a quiz, a
+// QuestionsLeft returns the numbers of the steps, from 1, whose questions the reader has never answered. In a quiz, a
 // skip is final, so a question that was skipped in any attempt isn't open. It parses the lesson.
-func (m *Model) OpenQuestions(lesson string) (steps []int) {
+func (m *Model) QuestionsLeft(lesson string) (steps []int) {
 	for _, q := range m.questions(lesson) {
-		isSkip := func(verdict string) bool { return strings.HasSuffix(verdict, ":"+q.stepName+":"+string(Skipped)) }
-		if !m.hasAchieved(lesson+answeredInfix+q.stepName) && !slices.ContainsFunc(m.achievedWith(lesson+attemptInfix), isSkip) {
+		if !m.hasAchieved(lesson+answeredInfix+q.stepName) && !m.wasSkipped(lesson, q.stepName) {
 			steps = append(steps, q.stepNumber)
 		}
 	}
@@ -158,8 +157,8 @@ func (m *Model) ResumeStep(lesson string, steps int) int {
 		return 1
 	}
 	if r.Step == r.Steps || m.hasAchieved(lesson+readSuffix) {
-		if skipped := m.OpenQuestions(lesson); len(skipped) > 0 {
-			return skipped[0]
+		if left := m.QuestionsLeft(lesson); len(left) > 0 {
+			return left[0]
 		}
 	}
 	if r.Steps == steps {

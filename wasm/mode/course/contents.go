@@ -67,7 +67,7 @@ func (m *Model) items() []Item {
 		item.Read = m.hasRead(l.Name)
 		item.Answered = min(len(m.achievedWith(l.Name+answeredInfix)), l.Questions)
 		if item.Read && !item.Done {
-			item.Open = len(m.OpenQuestions(l.Name))
+			item.Open = len(m.QuestionsLeft(l.Name))
 		}
 		item.TaskSolved = m.hasAchieved(l.Name + taskSuffix)
 		_, item.ChallengeSolved = m.SolvedIn(l.Challenge)

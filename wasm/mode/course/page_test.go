@@ -48,7 +48,7 @@ func TestLessonGoesOnWhereItWasLeft(t *testing.T) {
 	pagetest.Act(t, m, action.ScriptRunToEnd, "")
 	r, _ = m.Course.ProgressIn(first)
 	require.False(t, r.Done, "its questions were skipped")
-	for _, step := range m.Course.OpenQuestions(first) {
+	for _, step := range m.Course.QuestionsLeft(first) {
 		pagetest.Act(t, m, action.OpenLesson, first)
 		require.Equal(t, step, m.Lessons.Player().Step())
 		pagetest.Act(t, m, action.LessonAnswer, "0")

@@ -76,7 +76,7 @@ func (m *Model) DecodeProgress(text string) {
 }
 
 // migrateProgress transfers the progress in renamed or merged lessons to the lessons that replaced them (see
-// web.Lesson.Was). It never reduces the progress that a new lesson already has. It also calls finishQuizzes.
+// web.Lesson.Was). It never reduces the progress that a new lesson already has.
 func (m *Model) migrateProgress() {
 	progress := maps.Clone(m.progress) // Copy on write: a rollback may restore a model that shares the old map.
 	for _, l := range m.Lessons {
@@ -99,7 +99,7 @@ func (m *Model) migrateProgress() {
 		}
 	}
 	m.progress, m.encodedProgress = progress, encodeProgress(progress)
-	m.finishQuizzes()
+	m.finishQuizzes() // Lessons, progress and achievements load in any order.
 }
 
 // matchingStep maps oldStep of the lesson old, which was merged into l, to a step of l. It also returns the number of

@@ -3,6 +3,7 @@ package course
 import (
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // This file records and scores the reader's attempts at a quiz.
@@ -43,6 +44,12 @@ func (m *Model) StartAttempt(quiz string) {
 
 func (m *Model) verdictWord(quiz, step string, v Verdict) string {
 	return quiz + attemptInfix + strconv.Itoa(m.attempt(quiz)) + ":" + step + ":" + string(v)
+}
+
+// wasSkipped reports whether the question at the step with this name was skipped in any attempt.
+func (m *Model) wasSkipped(quiz, step string) bool {
+	isSkip := func(word string) bool { return strings.HasSuffix(word, ":"+step+":"+string(Skipped)) }
+	return slices.ContainsFunc(m.achievedWith(quiz+attemptInfix), isSkip)
 }
 
 // Verdict returns how the question at the step with this name counts in the current attempt.

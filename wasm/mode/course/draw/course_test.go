@@ -51,10 +51,10 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	require.NotRegexp(t, "span: (Answered|Solved)", text, "zeros are left out")
 	after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: "1"}, app.Act{ID: action.OpenLesson, Arg: first.Name})
 	progress, _ = m.Course.ProgressIn(first.Name)
-	require.Equal(t, m.Course.OpenQuestions(first.Name)[0], progress.Step, "the lesson opens at a question that is left")
+	require.Equal(t, m.Course.QuestionsLeft(first.Name)[0], progress.Step, "the lesson opens at a question that is left")
 	require.NotContains(t, text, "span: finished", "skipping the questions doesn't finish a lesson")
 
-	for _, step := range m.Course.OpenQuestions(first.Name) {
+	for _, step := range m.Course.QuestionsLeft(first.Name) {
 		text = after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: fmt.Sprint(step)}, app.Act{ID: action.LessonAnswer, Arg: "0"})
 	}
 	for _, want := range []string{"finished", "1 of 4 done", "Continue: " + second.Title} {

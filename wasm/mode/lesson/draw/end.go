@@ -31,9 +31,9 @@ func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
 		return
 	}
 	if r, _ := m.Course.ProgressIn(p.Lesson); !r.Done {
-		if skipped := m.Course.OpenQuestions(p.Lesson); len(skipped) > 0 {
-			b.Text(box, "lesson.unanswered", "button", say.Count(len(skipped), "{n} question to go", "{n} questions to go"), "type", "button", "class", "link",
-				"data-act", string(action.LessonGoTo), "data-arg", strconv.Itoa(skipped[0]), "data-testid", "lesson-unanswered",
+		if left := m.Course.QuestionsLeft(p.Lesson); len(left) > 0 {
+			b.Text(box, "lesson.unanswered", "button", say.Count(len(left), "{n} question to go", "{n} questions to go"), "type", "button", "class", "link",
+				"data-act", string(action.LessonGoTo), "data-arg", strconv.Itoa(left[0]), "data-testid", "lesson-unanswered",
 				"title", "Answer every question to finish the lesson")
 		}
 	}

@@ -95,7 +95,7 @@ func drawFeedback(b *ui.Builder, m *app.Model, parent string, step int, f player
 		b.Text(p, p+".label", "strong", ui.Spaced(label))
 		b.Text(p, p+".text", "span", f.Right)
 	}
-	switch lesson := m.Lessons.Player().Lesson; {
+	switch {
 	case f.Correct:
 		f.Right = asSentence(say.Shown(f.Right))
 		line("You’re right.")
@@ -108,12 +108,20 @@ func drawFeedback(b *ui.Builder, m *app.Model, parent string, step int, f player
 		b.Text(p, p+".text", "span", f.Chosen)
 		drawWhy(b, mistake, mistake+".why", f.Why)
 		line("The answer is")
-	case m.Appearance.Presenting, lesson != "" && !slices.Contains(m.Course.OpenQuestions(lesson), step-1) &&
-		m.Course.Verdict(lesson, m.Lessons.Player().StepNames()[step-2]) != course.Skipped:
+	case m.Appearance.Presenting, hasAnswered(m, step-1):
 		line("The answer:")
 	default:
 		line("Skipped. The answer:")
 	}
+}
+
+// hasAnswered reports whether the reader answered the question at a step, counted from 1, on an earlier visit.
+func hasAnswered(m *app.Model, step int) bool {
+	p := m.Lessons.Player()
+	if p.Lesson == "" || slices.Contains(m.Course.QuestionsLeft(p.Lesson), step) {
+		return false
+	}
+	return m.Course.Verdict(p.Lesson, p.StepNames()[step-1]) != course.Skipped
 }
 
 // asSentence adds a full stop to an answer. It also capitalises it, unless it begins with a key of the key-value store,

@@ -27,6 +27,8 @@ func drawQuizResult(b *ui.Builder, m *app.Model, parent string) {
 		switch q.Verdict {
 		case course.Wrong:
 			label = say.Fill("Question {number}: wrong", q.Number)
+		case course.Unseen:
+			label = say.Fill("Question {number}: not answered yet", q.Number)
 		case course.Unscored:
 			label = say.Fill("Question {number}: answered before the quiz kept a score", q.Number)
 		}

@@ -147,7 +147,7 @@ func TestARetakeIsScoredAfresh(t *testing.T) {
 	s.act(action.OpenLesson, "quiz")
 	require.Equal(t, 3, s.Lessons.Player().Step(), "the retake goes on where the student left it")
 	s.finishWith(1)
-	require.Equal(t, "Question 2: skipped", s.texts("lesson-missed")[0])
+	require.Equal(t, "Question 2: not answered yet", s.texts("lesson-missed")[0])
 }
 
 func TestAnExplanationFromTheLastAttemptCostsNoPoint(t *testing.T) {
@@ -166,14 +166,14 @@ func TestAnExplanationFromTheLastAttemptCostsNoPoint(t *testing.T) {
 	s.finishWith(1)
 }
 
-func TestQuestionsThatWereJumpedOverAreSkippedUntilTheyAreAnswered(t *testing.T) {
+func TestQuestionsThatWereJumpedOverAreListedUntilTheyAreAnswered(t *testing.T) {
 	t.Parallel()
 	s := newStudent(t, "", "lesson.quiz.both-lists")
 	s.answer(13, true)
 	s.act(action.ScriptRunToEnd)
 	s.requireScore(1)
 	require.Len(t, s.texts("lesson-missed"), 12)
-	require.Equal(t, "Question 1: skipped", s.texts("lesson-missed")[0])
+	require.Equal(t, "Question 1: not answered yet", s.texts("lesson-missed")[0])
 	s.answer(1, true)
 	s.finishWith(2)
 }
@@ -210,7 +210,7 @@ func TestTheResultBeginsWithTheScoreAndTheRetake(t *testing.T) {
 	t.Parallel()
 	s := newStudent(t, "", "lesson.quiz")
 	s.finishWith(0)
-	require.Regexp(t, `^This attempt: 0 of 13 right \| Take the quiz again \| Question 1: skipped`, scenetest.Words(s.Model, "lesson.result"))
+	require.Regexp(t, `^This attempt: 0 of 13 right \| Take the quiz again \| Question 1: not answered yet`, scenetest.Words(s.Model, "lesson.result"))
 }
 
 func TestAHintLeavesTheResultInPlace(t *testing.T) {
