@@ -12,11 +12,10 @@ import (
 // TellEvent describes a single event of the branch. The description has no stop, and it has a headline only if a node
 // made a decision in the event.
 func TellEvent(h *history.History, event history.EventID, cache *Moments) (*Description, error) {
-	moments, err := cache.load(h, event)
+	m, err := cache.At(h, event)
 	if err != nil {
 		return nil, err
 	}
-	m := moments[event]
 	d, explanation := m.Decide(), view.Explain(m.Event, m.Effects, m.Before, m.After)
 	desc := &Description{Event: event, Moment: m, Explanation: explanation, Sentence: explanation.Sentence}
 	if d == nil {

@@ -82,11 +82,17 @@ func (c *Moments) load(h *history.History, events ...history.EventID) (map[histo
 	return loaded, h.Seek(home)
 }
 
+// At returns the moment of an event of the branch.
+func (c *Moments) At(h *history.History, event history.EventID) (*Moment, error) {
+	loaded, err := c.load(h, event)
+	return loaded[event], err
+}
+
 // Decision returns the decision in an event of the branch, or nil.
 func (c *Moments) Decision(h *history.History, event history.EventID) (*view.Decision, error) {
-	loaded, err := c.load(h, event)
+	m, err := c.At(h, event)
 	if err != nil {
 		return nil, err
 	}
-	return loaded[event].Decide(), nil
+	return m.Decide(), nil
 }

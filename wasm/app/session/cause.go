@@ -18,15 +18,20 @@ func (m *Model) Cause() *narration.Description {
 	return m.caption.cause
 }
 
-// headline returns the situation or the description that the caption shows.
-func (m *Model) headline() any {
-	if now := m.Situation(); now != nil {
-		return now
-	}
-	return m.Description()
+// headline identifies what the caption shows. At most one of its fields is set.
+type headline struct {
+	situation *situation.Situation
+	stop      *narration.Description
 }
 
-// updateCause finds the Cause whenever the headline has changed. Only free play has causes.
+func (m *Model) headline() headline {
+	if now := m.Situation(); now != nil {
+		return headline{situation: now}
+	}
+	return headline{stop: m.Description()}
+}
+
+// updateCause finds the Cause whenever the headline has changed.
 func (m *Model) updateCause() (err error) {
 	c := &m.caption
 	if c.causeOf == m.headline() {
@@ -56,7 +61,7 @@ func (m *Model) findCause() (event history.EventID, topic say.Text) {
 	switch d, now := m.Description(), m.Situation(); {
 	case now != nil:
 		return now.Event, ""
-	case d == nil, !m.isFreePlay():
+	case d == nil:
 		return history.Start, ""
 	case !d.Broken:
 		return situation.BehindStop(m.situationRun(situation.Lull), d.Stop), ""
