@@ -21,8 +21,9 @@ func (f *facts) repairs(n *view.Node, peers []core.NodeID) []Move {
 	moves := []Move{
 		unfreeze(with(check.PeerPaused)),
 		repairDisks(with(check.PeerHanging)),
-		f.restart(with(check.PeerDown)),
+		f.restart(slices.DeleteFunc(with(check.PeerDown), f.hasRiskyBackup)),
 		f.start(with(check.PeerMissing)),
+		f.restart(filter(with(check.PeerDown), f.hasRiskyBackup)),
 	}
 	isUnheard := func(id core.NodeID) bool { return f.reach[id][n.ID] == check.PeerUnreached }
 	if f.isCutFromAny(n, filter(peers, f.canReturn)) || slices.ContainsFunc(with(check.PeerMovedOn), isUnheard) {
