@@ -256,8 +256,11 @@ func (n *Narrator) tellElectionLost(id core.NodeID) {
 		f := n.addToFold(foldKey{subject: "beaten", detail: fmt.Sprint(c.term)}, id)
 		// Translators: to lose the election of that term.
 		text := say.Fill("{nodes} lost term {term}", listOf(f.nodes), c.term)
-		// Translators: "it" is the election.
-		n.tellFold(f, Item{Text: text, Term: c.term, Cause: say.Fill("{winner} won it", winner)}.as(KindPlain))
+		item := Item{Text: text, Term: c.term}
+		if !f.nodes.Has(winner) { // A winner that has lost its disk may campaign in the same term again.
+			item.Cause = say.Fill("{winner} won it", winner) // Translators: "it" is the election.
+		}
+		n.tellFold(f, item.as(KindPlain))
 	case !votes.HasCandidate(n.cluster, c.term): // A remaining candidate may still win, or will report the split.
 		n.tellCampaignFailed(id, core.Candidate)
 	}
