@@ -1,11 +1,14 @@
 package script_test
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/core/script"
 )
 
 func TestScriptsAskAboutRecovery(t *testing.T) {
@@ -34,5 +37,32 @@ func TestScriptsAskAboutRecovery(t *testing.T) {
 		last := outcomes[len(outcomes)-1]
 		require.Equal(t, row.fails, last.Err != nil, "%s: %v", row.command, last.Err)
 		require.True(t, strings.HasSuffix(last.Output, row.ending), "%s: %s", row.command, last.Output)
+	}
+}
+
+// With timeouts from a narrow range, four nodes of seven split their votes many times before one wins.
+func TestASlowRecoveryIsARecovery(t *testing.T) {
+	t.Parallel()
+	const cluster = "glassraft 1\nconfig seed=%d latency-min-us=40000 latency-max-us=40000 election-tick-top=190\n" +
+		"add-nodes 7 voters=(1,2,3,4,5,6,7)\ncrash 5\ncrash 6\ncrash 7\n"
+	last := func(text string) script.Outcome {
+		outcomes := outcomesOf(t, text)
+		return outcomes[len(outcomes)-1]
+	}
+	seed := 1
+	for last(fmt.Sprintf(cluster, seed)+"expect recovery = slow\n").Err != nil {
+		seed++
+		require.LessOrEqual(t, seed, 20, "no cluster is slow")
+	}
+	slow := fmt.Sprintf(cluster, seed) + "expect recovers\n"
+	output := last(slow).Output
+	reason, isSlow := strings.CutPrefix(output, "the cluster recovers, but slowly: ")
+	require.True(t, isSlow, output)
+	for stated, differs := range map[string]bool{
+		output: false,
+		"the cluster has not recovered: " + reason:        false, // the wording of earlier releases
+		"the cluster has not recovered: another reason\n": true,
+	} {
+		require.Equal(t, differs, last(slow+"----\n"+stated).Differs, stated)
 	}
 }
