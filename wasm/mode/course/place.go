@@ -107,11 +107,14 @@ func replacementStep(l web.Lesson, step string) string {
 func matchesOldName(l web.Lesson, at Place) (step string, is bool) {
 	for _, word := range strings.Fields(l.Was) {
 		old, now, moved := strings.Cut(word, "=")
-		number, _, _ := strings.Cut(old, "-")
+		name, oldStep, hasStep := strings.Cut(old, ".")
+		number, _, _ := strings.Cut(name, "-")
+		isNumbered := strings.ContainsAny(number, "0123456789")
+		isNamed := at.Name == name || isNumbered && strings.TrimPrefix(at.Name, "0") == strings.TrimPrefix(number, "0")
 		switch {
-		case old == at.Name+"."+at.Step:
+		case isNamed && hasStep && oldStep == at.Step:
 			return now, true
-		case at.Name != "" && (at.Name == old || strings.TrimPrefix(at.Name, "0") == strings.TrimPrefix(number, "0")):
+		case isNamed && !hasStep:
 			step, is = at.Step, true
 			if moved {
 				step = now

@@ -11,8 +11,8 @@ import (
 
 var three = []web.Lesson{
 	{Name: "election", Was: "02a-first", IsShort: true},
-	{Name: "quorum", Was: "08e-two=two 08e-two.7=three"},
-	{Name: "snapshot", IsShort: true},
+	{Name: "quorum", Was: "08e-two=two 08e-two.7=three 08e-two.8=four"},
+	{Name: "snapshot", Was: "big-state .2=1", IsShort: true},
 }
 
 func TestOldNamesLeadToTheirLessons(t *testing.T) {
@@ -25,6 +25,12 @@ func TestOldNamesLeadToTheirLessons(t *testing.T) {
 		"lesson.02a.4":           "lesson.election.4",
 		"lesson.08e-two.4":       "lesson.quorum.two",
 		"lesson.08e-two.7":       "lesson.quorum.three",
+		"lesson.8e.7":            "lesson.quorum.three",
+		"lesson.08e.8":           "lesson.quorum.four",
+		"lesson.8e.4":            "lesson.quorum.two",
+		"lesson.8e":              "lesson.quorum.two",
+		"lesson.big-state.4":     "lesson.snapshot.4",
+		"lesson.big.4":           "there is no lesson “big” here",
 		"lesson.":                "it names no lesson",
 		"lesson.<b>.1":           "there is no lesson of this name here",
 		"lesson.xyz.1":           "there is no lesson “xyz” here",
