@@ -70,7 +70,7 @@ func (m *Model) FetchAll(window *browser.Window) {
 // FetchLessons requests the lessons if they are not loaded yet.
 func (m *Model) FetchLessons(window *browser.Window) {
 	if len(m.Lessons) == 0 && !m.lessonsLoading {
-		m.lessonsLoading = true
+		m.lessonsLoading, m.Error = true, ""
 		window.Send(browser.FetchFile{Path: web.LessonsIndex})
 	}
 }

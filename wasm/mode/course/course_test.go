@@ -66,6 +66,19 @@ func TestOnlyMissingListsAreFetched(t *testing.T) {
 	require.Empty(t, fetch())
 }
 
+func TestARetryClearsTheError(t *testing.T) {
+	t.Parallel()
+	var m course.Model
+	m.Store(course.File{Path: web.LessonsIndex, Error: "offline"})
+	m.FetchLessons(&browser.Window{})
+	m.Store(course.File{Path: web.LessonsIndex, Content: []byte("[{}]")})
+	require.Empty(t, m.Error)
+
+	m.Store(course.File{Path: web.ScriptsIndex, Error: "offline"})
+	m.FetchLessons(&browser.Window{})
+	require.Equal(t, "offline", m.Error, "the scripts were not requested again")
+}
+
 func TestAPendingLessonIsTakenOnce(t *testing.T) {
 	t.Parallel()
 	var m course.Model
