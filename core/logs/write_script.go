@@ -19,9 +19,9 @@ import (
 // ErrNoElection is returned if the logs do not show who won a term.
 var ErrNoElection = errors.New("no successful election")
 
-// Script returns a Glassraft script that replays the election for the given term in the simulator: the same members
-// time out, vote and win in the same order as in the logs. Term 0 selects the election that ended the longest period
-// without a leader. The script's comments give the time of each step in the logs.
+// Script returns a Glassraft script that replays the election for the given term in the simulator. The same member
+// wins as in the logs, but the timeouts and votes that lead up to it may differ. Term 0 selects the election that ended
+// the longest period without a leader. The script's comments give the time of each step in the logs.
 func (r *Reader) Script(term uint64, o Options) (string, error) {
 	var known []string
 	var clusterOfLongest *analysis.Cluster
