@@ -135,6 +135,27 @@ func TestQuestionsAboutThePictureFindTheSymbolsFirst(t *testing.T) {
 	}
 }
 
+func TestTypedQuestionsFindTheirAnswersFirst(t *testing.T) {
+	index := ask.NewIndex(web.Lessons(), writtenQuestions(t))
+	index.Build(nil)
+	for _, row := range []struct{ query, id, answer string }{
+		{"can commitIndex decrease?", "commit-index-decrease", "Not while the node runs"},
+		{"can a follower that has already voted become a candidate?", "reset-election-timer", "can still time out"},
+		{"duplicate vote response counted twice", "vote-twice", "counts voters, not messages"},
+		{"can a pre-vote be counted as a real vote?", "prevote", "never counts as a vote"},
+		{"what is a witness?", "witness", "no such role"},
+		{"arbiter", "witness", "no such role"},
+		{"tie-breaker", "witness", "no such role"},
+	} {
+		t.Run(row.query, func(t *testing.T) {
+			found := index.Search(row.query)
+			require.NotEmpty(t, found)
+			require.Equal(t, row.id, found[0].ID)
+			require.Contains(t, found[0].Answer, row.answer)
+		})
+	}
+}
+
 func BenchmarkAsk(b *testing.B) {
 	lessons, questions := web.Lessons(), writtenQuestions(b)
 	b.Run("index", func(b *testing.B) {
