@@ -2,6 +2,7 @@
 //
 // A plain go test runs the quick suite, which needs nothing but Go. GLASSRAFT_TESTS=full adds more random runs, and the tests that
 // need a browser or another program, or take seconds. GLASSRAFT_TESTS=long adds the remaining random runs and the largest inputs.
+// The flag -short doesn't select a smaller suite.
 //
 //	suite.FullOnly(t, "builds the command")
 //	for seed := range suite.Size(3, 40) { ... }

@@ -92,7 +92,11 @@ func CheckCostly(t *testing.T, property func(*rapid.T)) {
 
 var configureRapid = sync.OnceFunc(func() {
 	setRapidDefault("seed", 1)
-	setRapidDefault("checks", Size(16, 100))
+	checks := Size(16, 100)
+	if testing.Short() {
+		checks *= 5 // rapid divides the number by 5, which leaves too few for the tests that count their cases.
+	}
+	setRapidDefault("checks", checks)
 })
 
 func setRapidDefault(name string, value int) {

@@ -2,6 +2,7 @@ package suite_test
 
 import (
 	"os"
+	"os/exec"
 	"slices"
 	"testing"
 
@@ -50,4 +51,19 @@ func TestCheckCostlyCallsItsProperty(t *testing.T) {
 	t.Logf("%d of %d", some, all)
 	require.Positive(t, some)
 	require.Equal(t, suite.IsLong(), some == all)
+}
+
+// The test runs itself again with -short, because the number of checks is set only once in a process.
+func TestShortKeepsTheNumberOfChecks(t *testing.T) {
+	if !testing.Short() {
+		output, err := exec.Command(os.Args[0], "-test.short", "-test.run=^"+t.Name()+"$").CombinedOutput()
+		require.NoError(t, err, "%s", output)
+		return
+	}
+	if os.Getenv("RAPID_CHECKS") != "" {
+		t.Skip("RAPID_CHECKS overrides the number")
+	}
+	checks := 0
+	suite.Check(t, func(*rapid.T) { checks++ })
+	require.Equal(t, suite.Size(16, 100), checks)
 }
