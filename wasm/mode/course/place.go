@@ -109,8 +109,8 @@ func matchesOldName(l web.Lesson, at Place) (step string, is bool) {
 		old, now, moved := strings.Cut(word, "=")
 		name, oldStep, hasStep := strings.Cut(old, ".")
 		number, _, _ := strings.Cut(name, "-")
-		isNumbered := strings.ContainsAny(number, "0123456789")
-		isNamed := at.Name == name || isNumbered && strings.TrimPrefix(at.Name, "0") == strings.TrimPrefix(number, "0")
+		hasSameNumber := strings.ContainsAny(number, "0123456789") && strings.TrimPrefix(at.Name, "0") == strings.TrimPrefix(number, "0")
+		isNamed := at.Name == name || hasSameNumber
 		switch {
 		case isNamed && hasStep && oldStep == at.Step:
 			return now, true

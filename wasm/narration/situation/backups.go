@@ -9,8 +9,8 @@ import (
 )
 
 // hasRiskyBackup reports whether a node's disk was restored from a backup that may lack some of its votes or entries,
-// and the node hasn't caught up since. A backup is harmless only if it is the node's own, equals the disk that it
-// replaced, and that disk was the original one.
+// and the node hasn't learned of a new commit since. A backup is harmless only if it is the node's own, equals the disk
+// that it replaced, and that disk was the original one.
 func (f *facts) hasRiskyBackup(id core.NodeID) bool {
 	events := f.replacements[id]
 	if events == nil {
@@ -18,7 +18,7 @@ func (f *facts) hasRiskyBackup(id core.NodeID) bool {
 	}
 	last := events[len(events)-1]
 	mark := f.History.Mark(last)
-	hasCaughtUp := f.hasRestarted[id] && f.node(id).Log.Last().Index >= mark.Commit
+	hasCaughtUp := f.hasRestarted[id] && f.node(id).Commit > mark.Commit
 	if mark.Kind != core.KindRestoreDisk || hasCaughtUp {
 		return false
 	}
