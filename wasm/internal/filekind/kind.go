@@ -3,6 +3,7 @@ package filekind
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"glassraft/core/script"
 	"glassraft/wasm/app/link"
@@ -97,6 +98,19 @@ func IsScript(text string) bool {
 	version, is := strings.CutPrefix(firstStatement(text), "glassraft")
 	version = strings.TrimSpace(version)
 	return is && version != "" && isDigit(version[0])
+}
+
+// ScriptText returns a file's text as a text field would hold it, and reports whether the file is meant as a script. It
+// may have mistakes, and may lack the version line if it begins like a lesson.
+func ScriptText(content []byte) (text string, isScript bool) {
+	text, isUTF16 := FromUTF16(content)
+	if !isUTF16 {
+		text = string(content)
+	}
+	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimLeft(text, "\ufeff"))
+	beginsLikeLesson := slices.Contains([]string{"config", "title", "say"}, firstWord(firstStatement(text)))
+	isText := utf8.ValidString(text) && !strings.Contains(text, "\x00")
+	return text, isText && (IsScript(text) || isInteractionTest(text) || beginsLikeLesson)
 }
 
 // isInteractionTest reports whether a text begins like one of etcd/raft's interaction tests, which have no version

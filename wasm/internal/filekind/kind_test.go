@@ -136,6 +136,9 @@ func FuzzACommentKeepsAScriptAScript(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, comment string) {
 		filekind.Of(comment, []byte(comment)) // It must not panic.
+		if text, isScript := filekind.ScriptText([]byte(comment)); isScript {
+			require.NotContains(t, text, "\r")
+		}
 		if !strings.ContainsFunc(comment, func(r rune) bool { return r < ' ' }) {
 			require.Equal(t, filekind.Script, filekind.Of("", []byte("# "+comment+"\nglassraft 1\n")))
 		}
