@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/e2e"
+	"glassraft/wasm/app/link"
 )
 
 func TestPresentingHidesAndEnlarges(t *testing.T) {
@@ -54,13 +55,50 @@ func TestPresentingHidesAndEnlarges(t *testing.T) {
 }
 
 // presentLesson opens a step of a lesson on a small projector.
-func presentLesson(t *testing.T, link string) *page {
+func presentLesson(t *testing.T, step string) *page {
 	t.Helper()
-	p := lessonAt(t, link, 1280, 720)
+	p := lessonAt(t, step, 1280, 720)
 	p.blur()
 	p.key("P")
 	p.waitForLayout()
 	return p
+}
+
+// The back row can read a lesson, and nobody has to scroll.
+func TestPresentedNarrationIsAsLargeAsFits(t *testing.T) {
+	t.Parallel()
+	long := strings.Repeat("\n  A node that hears from no leader for a while starts an election.", 7)
+	packed, err := link.WrapLesson("glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Short.\nsay Long." + long + "\ncampaign 1\nstabilize\nsay Short again.\n")
+	require.NoError(t, err)
+	p := startPageAt(t, nil, "#"+packed.At(1), reducedMotion, viewport(1280, 720))
+	p.waitText("lesson-say", "Short.")
+	p.blur()
+	size := func() float64 {
+		p.waitForLayout()
+		return evaluate[float64](p, "parseFloat(getComputedStyle("+query(".say .said")+").fontSize)")
+	}
+	usual := size()
+	p.key("P")
+	require.InDelta(t, 24, size(), 0.1)
+
+	p.key(kb.PageDown)
+	shrunk := size()
+	require.Less(t, shrunk, 23.0)
+	require.Greater(t, shrunk, 18.0)
+	require.LessOrEqual(t, evaluate[int](p, query(".say")+".scrollHeight - "+query(".say")+".clientHeight"), 1)
+	stops := 0
+	for p.key(kb.PageDown); p.text("lesson-step") == "step 2 of 3"; p.key(kb.PageDown) {
+		require.LessOrEqual(t, size(), shrunk, "the short text of a stop doesn't grow within the step")
+		stops++
+	}
+	require.Positive(t, stops)
+	require.InDelta(t, 24, size(), 0.1, "the next step starts afresh")
+
+	p.Resize(t, 1920, 1080, false)
+	require.InDelta(t, 36, size(), 0.5)
+	p.Resize(t, 1280, 720, false)
+	p.key("P")
+	require.Equal(t, usual, size())
 }
 
 func TestSlowPresentedLessonShowsTheValuesThatItMentions(t *testing.T) {

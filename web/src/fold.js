@@ -1,13 +1,19 @@
 // fold.js makes the text and the decision card fit into the column of words. It adds one class after the other until they do, and
 // the style sheets say what each hides: the previous text and the move that the button also names, all checks but one, and then that one. Whatever is left scrolls.
 // In a presentation, the sentence may have a box of its own, and nobody can scroll. There, it gets smaller type until it fits.
+// A presented lesson starts each step in enlarged type, and gives that up before it hides any part of the card.
 
 import { updateReadOn } from "./read-on.js";
 
 const steps = ["snug", "tight", "tightest"];
 const sentenceSteps = ["wordy", "wordiest"];
+const enlargements = [1.32, 1.24, 1.16, 1.08, 1]; // At 1280 x 720, these give 24 px down to 18 px.
 
+/** @type {HTMLElement | null} */
 const words = document.querySelector(".say");
+const lessonHead = document.querySelector('[data-root="lesson-head"]');
+
+let fitted = { slide: "", level: 0 }; // level is an index into enlargements
 
 /** @param {Element | null} box */
 const overflows = (box) => box !== null && box.scrollHeight > box.clientHeight + 1;
@@ -26,6 +32,22 @@ const addWhile = (column, classes, isTooLong) => {
   }
 };
 
+/**
+ * Gives a presented lesson the largest type that fits. Within a step, the type never grows, so that it doesn't jump back and forth
+ * as cards and stops come and go.
+ * @param {HTMLElement} column
+ */
+const fitLesson = (column) => {
+  const slide = `${innerWidth} ${innerHeight} ${lessonHead?.textContent}`; // The head has the title and the step's number.
+  for (let level = slide === fitted.slide ? fitted.level : 0; level < enlargements.length; level++) {
+    fitted = { slide, level };
+    column.style.setProperty("--enlarged", String(enlargements[level]));
+    if (!overflows(column)) {
+      return;
+    }
+  }
+};
+
 const fold = () => {
   if (words === null) {
     return;
@@ -36,6 +58,11 @@ const fold = () => {
   const isPresented = document.body.hasAttribute("data-present");
   if (isPresented) {
     addWhile(words, sentenceSteps, () => overflows(words.querySelector(".headline")));
+  }
+  if (isPresented && document.body.hasAttribute("data-lesson")) {
+    fitLesson(words);
+  } else {
+    fitted.slide = "";
   }
   if (words.querySelector(".previous, .yours, .decision") !== null) { // While a run plays, this saves a layout in every frame.
     addWhile(words, steps, () => overflows(words) || isPresented && overflows(words.querySelector(".card-slot")));
