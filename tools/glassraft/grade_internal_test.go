@@ -102,6 +102,37 @@ func TestGrade(t *testing.T) {
 	require.True(t, strings.HasPrefix(read(csv), "\ufeffwho,challenge,solved,moves,identical,note,source,id,email\n"))
 }
 
+func TestAGradebookMentionsIdenticalMoves(t *testing.T) {
+	t.Parallel()
+	const line = "2 results have identical moves or quiz questions. To see which, run grade again with only the -challenge flag.\n"
+	result, err := os.ReadFile(homeworkFolder + "result.txt")
+	require.NoError(t, err)
+	folder := t.TempDir()
+	write := func(name, content string) string {
+		path := filepath.Join(folder, name)
+		require.NoError(t, os.WriteFile(path, []byte(content), 0o644))
+		return path
+	}
+	class := write("class.csv", "Name,HW (max 10)\nStudent A,\nStudent B,\n")
+	original, copied := write("a.txt", string(result)), write("b.txt", strings.ReplaceAll(string(result), "Student A", "Student B"))
+	run := func(args ...string) (table, summary string) {
+		var out, errs strings.Builder
+		command := append([]string{"grade", "-challenge", homeworkFolder + "challenge.txt"}, args...)
+		require.Equal(t, cli.StatusOK, program.Run(t.Context(), command, &out, &errs), errs.String())
+		return out.String(), errs.String()
+	}
+	for _, flags := range [][]string{{"-class", class}, {"-class", class, "-csv"}, {"-class", class, "-fill", "HW"}} {
+		table, summary := run(append(flags, original, copied)...)
+		require.Contains(t, summary, line, flags)
+		require.NotContains(t, table, "identical", flags)
+		_, summary = run(append(flags, original)...)
+		require.NotContains(t, summary, "identical", flags)
+	}
+	table, summary := run(original, copied)
+	require.Contains(t, table, "group 1 (2 results")
+	require.NotContains(t, summary, line)
+}
+
 func TestInParallelDoesEachIndexOnce(t *testing.T) {
 	t.Parallel()
 	calls := make([]int, 100)

@@ -93,6 +93,9 @@ func printGradeSummary(w io.Writer, t *table.Table, isCSV bool) {
 	if book := t.Gradebook; book != nil && len(book.Unmatched) > 0 {
 		fmt.Fprintln(w, "Give a result to a student with -assign.")
 	}
+	if identical := countIdentical(t); t.Gradebook != nil && identical > 0 { // A gradebook has no column for this.
+		fmt.Fprintf(w, "%d results have identical moves or quiz questions. To see which, run grade again with only the -challenge flag.\n", identical)
+	}
 	for _, c := range t.Challenges {
 		fmt.Fprintf(w, "Checked against “%s”, code %s, from %s.\n", c.Title, c.Code, c.Source)
 	}
@@ -112,6 +115,16 @@ func printGradeSummary(w io.Writer, t *table.Table, isCSV bool) {
 		fmt.Fprintf(w, "\n%s\n  %s\n", table.BeforeImport, strings.Join(book.Warnings, "\n  "))
 		printGradeColumns(w, book)
 	}
+}
+
+// countIdentical returns the number of results that are identical to another one.
+func countIdentical(t *table.Table) (count int) {
+	for i := range t.Rows {
+		if t.Rows[i].Identical != "" {
+			count++
+		}
+	}
+	return count
 }
 
 // printGradeColumns offers the columns that -fill can name: those with points, if there are any.
