@@ -122,7 +122,7 @@ func (p *page) checkDraft(text string) {
 	}
 	timer := p.window.SetTimeout(func() {
 		p.guard(func() {
-			finish(nil, "The check takes too long. Shorten the runs, or check the file with glassraft play -lesson.")
+			finish(nil, "The check takes too long. Shorten the runs, or check the file with glassraft play -lesson -no-style.")
 		})
 	}, checkTimeMaxMs)
 	p.runWorkerTask("lint", bytesToJS([]byte(text)), js.Undefined(), func(answer js.Value, errText string) {
