@@ -37,11 +37,12 @@ func WithSuggestion(err error, argument, word string, legal []string) error {
 }
 
 // Nearest returns the legal name that a misspelled or unfinished one stands for, or false if there is none. It ignores
-// case. A misspelling has at most two edits, which must change less than half of either word.
+// case. A misspelling has at most two edits, which must change less than half of either word, and pass isSlip.
 func Nearest(name string, legal []string) (string, bool) {
 	best, bestDistance := "", 3
 	for _, l := range legal {
-		if d := editDistance(strings.ToLower(name), strings.ToLower(l)); d < bestDistance && 2*d < min(len(name), len(l)) {
+		typed, meant := strings.ToLower(name), strings.ToLower(l)
+		if d := editDistance(typed, meant); d < bestDistance && 2*d < min(len(name), len(l)) && isSlip(typed, meant, d) {
 			best, bestDistance = l, d
 		}
 	}
@@ -51,6 +52,22 @@ func Nearest(name string, legal []string) (string, bool) {
 		return legal[completed], true
 	}
 	return best, best != ""
+}
+
+// isSlip reports whether typed, which is d edits away from meant, is more likely a typo than a different word.
+func isSlip(typed, meant string, d int) bool {
+	numbers := func(s string) []string { return strings.FieldsFunc(s, func(r rune) bool { return r < '0' || r > '9' }) }
+	switch {
+	case len(numbers(meant)) > 0 && !slices.Equal(numbers(typed), numbers(meant)): // S26 isn't S16.
+		return false
+	case slices.Equal(slices.Sorted(slices.Values([]byte(typed))), slices.Sorted(slices.Values([]byte(meant)))):
+		return true
+	case typed[0] != meant[0]: // "unapplied" isn't "applied".
+		return false
+	case d == 1: // "lost" isn't "last".
+		return len(typed) != len(meant) || len(meant) > 4
+	}
+	return min(len(typed), len(meant)) >= 8 // "learner" isn't "leader".
 }
 
 // Clip shortens user input so that it can be quoted in an error message.

@@ -50,3 +50,15 @@ func TestAGuessChangesLessThanHalfOfAWord(t *testing.T) {
 		require.Equal(t, want != "", found, name)
 	}
 }
+
+func TestADifferentWordIsNotAMisspelling(t *testing.T) {
+	t.Parallel()
+	for name, other := range map[string]string{
+		"learner": "leader", "leader": "learner", "learners": "leaders", "reset": "result", "never": "level",
+		"unpartition": "partition", "unapplied": "applied", "end": "mend", "teach": "reach", "block": "clock",
+		"lost": "last", "head": "heal", "rule": "role", "MsgAck": "MsgApp", "S26": "S16", "S31": "S13",
+	} {
+		_, found := Nearest(name, []string{other})
+		require.False(t, found, name)
+	}
+}
