@@ -71,6 +71,10 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 		}
 	}
 	action, err := script.ParseCommand(a.command(1, 1))
+	_, lacksVerb := parseNode(verb)
+	if err != nil && (lacksVerb || verb == "all" || a.nodes == nil && strings.Contains(first, ",")) {
+		return a, fmt.Errorf("%q is not a move; write a line for each kind of move, such as allow campaign any or allow 2 times crash (1,2)", allow.Pattern)
+	}
 	if err != nil {
 		return a, err
 	}

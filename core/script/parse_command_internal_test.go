@@ -9,7 +9,7 @@ import (
 
 func TestTheExamplesInAdviceAreValidCommands(t *testing.T) {
 	t.Parallel()
-	between := regexp.MustCompile(` \([a-z ]+\)( or )?`) // a remark, and the word before the next example
+	between := regexp.MustCompile(` \([a-z ]+\)( or | and then )?`) // a remark, and the word before the next example
 	for word, advice := range suggestedCommands {
 		for _, example := range between.Split(advice, -1) {
 			if example != "" {
