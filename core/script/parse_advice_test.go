@@ -33,6 +33,7 @@ func TestFollowingTheAdviceOnAGuess(t *testing.T) {
 		{"drop 1>2", "write deliver-msgs drop=(2)", "deliver-msgs drop=(2)\nstabilize 2 3\nexpect S2.last < S3.last"},
 		{"expect S2.log contains x=5", "write S2.copies(set x 5) = 1", "stabilize\nexpect S2.copies(set x 5) = 1"},
 		{"expect S2.log.contains(x=5)", "copies(set x 5) = 1", "stabilize\nexpect S2.copies(set x 5) = 1"},
+		{"expect S4.role = leaner", "as in S4.standing = learner", learner},
 		{"expect S4.role = learner", "as in S4.standing = learner", learner},
 		{"expect S1.standing = leader", "as in S1.role = leader", "expect S1.role = leader"},
 		{"expect S2.voter", "did you mean standing = voter?", "expect S2.standing = voter"},
@@ -53,4 +54,17 @@ func TestFollowingTheAdviceOnAGuess(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAdviceOnALimitAfterTheMove(t *testing.T) {
+	_, err := script.Parse("glassraft 1\nchallenge 1\nallow campaign 2 once\n")
+	require.ErrorContains(t, err, "allow once campaign 2")
+	_, err = script.Parse("glassraft 1\nchallenge 1\nallow once campaign 2\nallow propose 1 set x once\n")
+	require.NoError(t, err)
+}
+
+func TestOnlyAWordForContainingGetsAdviceOnCopies(t *testing.T) {
+	_, err := script.Parse("glassraft 1\nexpect S1.log equals S2.log\n")
+	require.ErrorContains(t, err, "unknown operator")
+	require.NotContains(t, err.Error(), "copies")
 }

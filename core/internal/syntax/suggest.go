@@ -37,7 +37,8 @@ func WithSuggestion(err error, argument, word string, legal []string) error {
 }
 
 // Nearest returns the legal name that a misspelled or unfinished one stands for, or false if there is none. It ignores
-// case. A misspelling has at most two edits, which must change less than half of either word, and pass isSlip.
+// case. A misspelling has at most two edits, which must change less than half of either word. It must also look
+// like a typo rather than a different word.
 func Nearest(name string, legal []string) (string, bool) {
 	best, bestDistance := "", 3
 	for _, l := range legal {

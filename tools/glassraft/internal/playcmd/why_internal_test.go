@@ -42,7 +42,7 @@ func TestPlayExplainsNothingThatIsNotPrinted(t *testing.T) {
 		"-why and -rewrite cannot be combined: files hold outputs, not explanations": {"-why", "-rewrite", file},
 		"-why and -trace cannot be combined":                                         {"-trace", "-why", file},
 		"-words takes one lesson and no other flags":                                 {"-words", "-why", file},
-		"-lesson takes lessons and no other flags":                                   {"-lesson", "-why", file},
+		"-lesson takes lessons, and no other flag than -no-style":                    {"-lesson", "-why", file},
 		"-language takes no other flags":                                             {"-language", "-why"},
 	} {
 		var out, errs strings.Builder
