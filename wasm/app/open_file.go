@@ -9,13 +9,16 @@ import (
 // openFile opens a run or a script. A script with syntax errors, such as a draft that was saved as a file, opens in the
 // editor, unless the page is part of another page.
 func (m *Model) openFile(name string, content []byte) error {
-	if text, isScript := filekind.ScriptText(content); isScript && !m.Window.IsFrame && !m.Window.Embedded {
+	if text, isScript := filekind.ScriptText(content); isScript && m.Window.IsStandalone() {
 		if b, err := editor.Open(text); err == nil && b.Error != "" {
-			if err := m.Navigation.SkipIntro(); err != nil { // The home page has no room for the editor.
-				return err
-			}
 			return m.Dispatcher.Run(action.Invocation{ID: action.OpenDraft, Arg: m.Editor.AddDraft(text)})
 		}
 	}
 	return m.Navigation.OpenFile(name, content)
+}
+
+// makeRoomForEditor leaves the screens that can't show the editor: a presentation and the home page.
+func (m *Model) makeRoomForEditor() error {
+	m.Appearance.StopPresenting()
+	return m.Navigation.SkipIntro()
 }

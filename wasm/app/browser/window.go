@@ -91,3 +91,6 @@ func (w *Window) TakeRequests() []Request {
 	w.requests = nil
 	return requests
 }
+
+// IsStandalone reports whether the page is neither in a frame nor embed.html.
+func (w *Window) IsStandalone() bool { return !w.IsFrame && !w.Embedded }

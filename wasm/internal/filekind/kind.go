@@ -108,7 +108,8 @@ func ScriptText(content []byte) (text string, isScript bool) {
 		text = string(content)
 	}
 	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimLeft(text, "\ufeff"))
-	beginsLikeLesson := slices.Contains([]string{"config", "title", "say"}, firstWord(firstStatement(text)))
+	verb := strings.ToLower(strings.TrimSuffix(firstWord(firstStatement(text)), ":"))
+	beginsLikeLesson := slices.Contains([]string{"glassraft", "challenge", "config", "title", "level", "section", "say", "ask"}, verb)
 	isText := utf8.ValidString(text) && !strings.Contains(text, "\x00")
 	return text, isText && (IsScript(text) || isInteractionTest(text) || beginsLikeLesson)
 }

@@ -172,10 +172,11 @@ func TestAFileWithSyntaxErrorsOpensInTheEditor(t *testing.T) {
 	for _, c := range []struct{ name, place, content, want string }{
 		{"in free play", "play", broken, broken},
 		{"at home", "home", broken, broken},
-		{"in Learn", "learn", broken, broken},
+		{"in Learn", "course", broken, broken},
 		{"in a lesson", "lesson.first-election.2", broken, broken},
 		{"from Windows", "play", "\ufeff" + strings.ReplaceAll(broken, "\n", "\r\n"), broken},
 		{"in UTF-16", "play", string(wide), broken},
+		{"with a wrong first line", "play", "Title: Quorums\n", "Title: Quorums\n"},
 		{"without the version line", "play", headless, headless},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -185,7 +186,9 @@ func TestAFileWithSyntaxErrorsOpensInTheEditor(t *testing.T) {
 			requireEditorOnScreen(t, x.Model)
 		})
 	}
-	for _, m := range []*app.Model{pagetest.InChallenge(t), withLogs(t)} {
+	presenting := pagetest.Leading(t)
+	pagetest.Click(t, presenting, action.TogglePresenting, "")
+	for _, m := range []*app.Model{pagetest.InChallenge(t), withLogs(t), presenting} {
 		require.NoError(t, m.Update(app.FileOpened{Name: "Quorums.txt", Content: []byte(broken)}))
 		requireEditorOnScreen(t, m)
 	}
@@ -200,6 +203,7 @@ func withLogs(t *testing.T) *app.Model {
 func requireEditorOnScreen(t *testing.T, m *app.Model) {
 	t.Helper()
 	require.NotEmpty(t, scenetest.WithAttr(scene.Draw(m), "data-testid", "script-input"))
+	require.False(t, m.Appearance.Presenting)
 	require.NotEmpty(t, m.Editor.Error)
 	require.Contains(t, scenetest.Words(m, "script"), m.Editor.Error)
 }
@@ -223,4 +227,23 @@ func TestAnUntitledLessonHasAHeading(t *testing.T) {
 	typeIn(x, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Three nodes.\n")
 	x.Act(action.LoadDraft)
 	require.Contains(t, scenetest.Words(x.Model, ""), "Untitled lesson")
+}
+
+func TestDeletingARefusedDraftEndsTheWarningAndFreesItsRoom(t *testing.T) {
+	t.Parallel()
+	b := pagetest.NewBrowser()
+	x := writing(t, b, broken)
+	b.Room = 1
+	typeIn(x, broken+"# more\n")
+	x.Act(action.DeleteDraft, x.Editor.DraftID())
+	require.Empty(t, textsOf(x))
+	require.Empty(t, x.Notices.Warning.Text)
+}
+
+func TestSaveTheLessonPrefersAnotherLessonOnTheScreen(t *testing.T) {
+	t.Parallel()
+	x := writing(t, pagetest.NewBrowser(), broken)
+	x.Send(app.FileOpened{Name: "other.txt", Content: []byte(web.Template)})
+	require.NoError(t, x.Update(app.Act{ID: action.SaveLesson}))
+	require.Contains(t, x.Window.TakeRequests(), browser.Download{Name: "My lesson.txt", Type: "text/plain", Bytes: []byte(web.Template)})
 }
