@@ -5,6 +5,7 @@ import (
 	"net/http/httptest"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -72,6 +73,40 @@ func TestSlowLoginIsNoticed(t *testing.T) {
 			requireNoticed(t, status)
 		})
 	}
+}
+
+// A browser asks for a password only if it has made the request itself, so the host takes such a request for a login.
+func TestSlowPasswordIsLeftToTheBrowser(t *testing.T) {
+	t.Parallel()
+	s := newChangingHost(t)
+	p := s.openCached(t)
+	for _, link := range []string{"?lang=en&note=a%20b#lesson.first-election.2", "embed.html#play", "hosting.html?x#embed", "notes.html"} {
+		var logins atomic.Int32
+		s.setResponder(down)
+		p.Navigate(t, s.url+strings.Replace(strings.Split(link, "#")[0], "hosting", "notes", 1))
+		s.setResponder(func(w http.ResponseWriter, r *http.Request, files http.Handler) {
+			if r.Header.Get("Sec-Fetch-Dest") == "document" && r.URL.Query().Has("glassraft-login") {
+				logins.Add(1)
+			}
+			if logins.Load() > 0 {
+				files.ServeHTTP(w, r)
+				return
+			}
+			w.Header().Set("WWW-Authenticate", `Basic realm="Course"`)
+			answering(http.StatusUnauthorized)(w, r, files)
+		})
+		require.True(t, runTask(t, p.Tab, "checkHost"))
+		p.Navigate(t, "about:blank")
+		p.Navigate(t, s.url+link)
+		require.EqualValues(t, 1, logins.Load(), link)
+		require.NotEqual(t, hostsAnswer, evaluate[string](p, "document.title"))
+		address, fragment, _ := strings.Cut(link, "#")
+		require.Equal(t, s.url+address, evaluate[string](p, `location.href.split("#")[0]`))
+		require.Contains(t, evaluate[string](p, "location.hash"), strings.TrimSuffix(fragment, ".2"))
+	}
+	s.setResponder(down)
+	p.Navigate(t, s.url)
+	p.WaitReady(t)
 }
 
 // requireNoticed checks that the first reload warns, that the second one reaches the host's answer, and that the copy

@@ -1,7 +1,10 @@
 // notes.js is the entry point of notes.html, the window with the speaker's notes. It talks to the page on the projector
 // (wasm/notes.go) over a BroadcastChannel. A clicker sends its keys to the window that has the focus, so this one passes them on.
 
+import { removeLoginParameter } from "./login.js";
 import { loadTranslation } from "./translate.js";
+
+removeLoginParameter();
 
 /**
  * The texts that the page sends, in the reader's language.

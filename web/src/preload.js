@@ -3,6 +3,7 @@
 
 import { config } from "./config.js";
 import { requestProgram } from "./download.js";
+import { removeLoginParameter } from "./login.js";
 import { hideHomePage, holdClicks } from "./opening.js";
 import { checkCachedPage } from "./update.js";
 
@@ -13,6 +14,8 @@ const isReturningVisitor = () => {
     return false; // The page may not use storage, so it cannot know.
   }
 };
+
+removeLoginParameter();
 
 // Only the request starts early: compiling now would delay the first paint. A link with rel=preload won't do, because it
 // would load the whole plain file from a host that does not compress it.

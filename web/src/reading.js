@@ -1,5 +1,6 @@
 // reading.js gives a page of the manual the theme that the visitor has chosen, and its search. The index is loaded for the first query.
 
+import { removeLoginParameter } from "./login.js";
 import { storedTheme } from "./stored-theme.js";
 
 /** @typedef {{address: string, page: string, heading: string, text: string}} Section  A docSection of tools/site. */
@@ -82,5 +83,6 @@ const addSearch = () => {
   });
 };
 
+removeLoginParameter();
 document.documentElement.dataset.theme = storedTheme().theme ?? "";
 document.addEventListener("DOMContentLoaded", addSearch);
