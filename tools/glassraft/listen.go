@@ -21,6 +21,8 @@ const (
 
 	// errAddrInUseWindows is WSAEADDRINUSE, which Windows returns instead of syscall.EADDRINUSE.
 	errAddrInUseWindows = syscall.Errno(10048)
+	// errAddrReservedWindows is WSAEACCES, which Windows returns if a service, such as Hyper-V, has reserved the port.
+	errAddrReservedWindows = syscall.Errno(10013)
 )
 
 // listen opens a TCP listener on address. If the port is in use and the user didn't choose it, listen tries the next ports.
@@ -51,7 +53,7 @@ func listen(ctx context.Context, address string, chosen bool, stderr io.Writer) 
 }
 
 func isAddrInUse(err error) bool {
-	return errors.Is(err, syscall.EADDRINUSE) || errors.Is(err, errAddrInUseWindows)
+	return errors.Is(err, syscall.EADDRINUSE) || errors.Is(err, errAddrInUseWindows) || errors.Is(err, errAddrReservedWindows)
 }
 
 // pageURL returns a URL that a browser on this machine can open, even if the server listens on all addresses.

@@ -3,7 +3,9 @@ package main
 import (
 	"fmt"
 	"net"
+	"os"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -52,6 +54,13 @@ func TestListenGivesUpAfterTheNearPorts(t *testing.T) {
 	_, err := listen(t.Context(), fmt.Sprintf("127.0.0.1:%d", first), false, &errs)
 	require.EqualError(t, err, "127.0.0.1:20000 is in use by another program; choose another port with -addr, such as -addr 127.0.0.1:0")
 	require.Empty(t, errs.String())
+}
+
+func TestATakenPortIsRecognisedOnWindows(t *testing.T) {
+	t.Parallel()
+	for code, want := range map[syscall.Errno]bool{10048: true, 10013: true, syscall.EACCES: false} {
+		require.Equal(t, want, isAddrInUse(&net.OpError{Op: "listen", Err: os.NewSyscallError("bind", code)}), "error %d", code)
+	}
 }
 
 func TestPageURLCanBeOpened(t *testing.T) {
