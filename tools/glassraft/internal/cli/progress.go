@@ -14,7 +14,7 @@ type ProgressLine struct {
 	name     string
 	terminal io.Writer // where the line is written; nil if the output is not a terminal
 	shownAt  time.Time // when the line was last written; zero if no line is on screen
-	width    int       // length of the line on screen, which the next update must cover
+	width    int       // length of the longest line so far, which the next update must cover
 }
 
 // NewProgressLine returns a status line that prints nothing unless to is a terminal.
@@ -48,13 +48,14 @@ func (p *ProgressLine) Update(format string, args ...any) {
 	p.shownAt = time.Now()
 	line := p.name + ": " + fmt.Sprintf(format, args...)
 	fmt.Fprintf(p.terminal, "\r%-*s", p.width, line)
-	p.width = len(line)
+	p.width = max(p.width, len(line))
 }
 
-// Clear removes the line from the screen.
+// Clear removes the line from the screen, with the ^C that a terminal echoes after it. It writes spaces, because the
+// classic Windows console prints escape codes as text.
 func (p *ProgressLine) Clear() {
 	if !p.shownAt.IsZero() {
-		fmt.Fprint(p.terminal, "\r\x1b[K")
-		p.shownAt = time.Time{}
+		fmt.Fprintf(p.terminal, "\r%*s\r", p.width+len("^C"), "")
+		p.shownAt, p.width = time.Time{}, 0
 	}
 }

@@ -21,7 +21,7 @@ func TestProgressShowsTheFirstUpdateAtOnceAndThrottlesTheRest(t *testing.T) {
 		time.Sleep(time.Second)
 		line.Update("run %d of %d", 3, 5000)
 		line.Clear()
-		require.Equal(t, "\rfind: run 1 of 5000\rfind: run 3 of 5000\r\x1b[K", terminal.String())
+		require.Equal(t, "\rfind: run 1 of 5000\rfind: run 3 of 5000\r"+strings.Repeat(" ", 21)+"\r", terminal.String())
 	})
 }
 
@@ -38,7 +38,7 @@ func TestProgressIsShownOnlyOnATerminal(t *testing.T) {
 			line.ShowEventCount(events)
 		}
 		line.Clear()
-		require.Equal(t, "\ra.txt: 5000 events\r\x1b[K", out.String())
+		require.Equal(t, "\ra.txt: 5000 events\r"+strings.Repeat(" ", 20)+"\r", out.String())
 	})
 }
 
