@@ -159,3 +159,16 @@ func TestLogs(t *testing.T) {
 		})
 	}
 }
+
+// The report cites a file by the end of its name, which it finds by looking for slashes.
+func TestLogsOnWindowsAreNamedWithSlashes(t *testing.T) {
+	t.Parallel()
+	const path = `C:\My Work\etcd 1.log`
+	for backslashes, want := range map[bool]string{true: "C:/My Work/etcd 1.log", false: path} {
+		found := logCollector{backslashes: backslashes}
+		found.addLog(path)
+		found.addUnreadable(path, os.ErrPermission)
+		require.Equal(t, want, found.sources[0].Name)
+		require.Equal(t, want, found.sources[1].Name)
+	}
+}
