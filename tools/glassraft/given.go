@@ -21,8 +21,8 @@ var givenSubcommand = cli.Subcommand{
 	Arguments: "[LOGS]",
 	Summary:   "construct a run that ends in the given Raft logs, or explain why there is none",
 	Examples: []cli.Example{
-		{Command: "given '1 2 / 1 2 / 1 3'", Description: "print a run, which nodes can win the next election, and which entries are safe"},
-		{Command: "given -nodes 5 '1 1 3 / 1 2'", Description: "give the logs of only two nodes in a cluster of five"},
+		{Command: `given "1 2 / 1 2 / 1 3"`, Description: "print a run, which nodes can win the next election, and which entries are safe"},
+		{Command: `given -nodes 5 "1 1 3 / 1 2"`, Description: "give the logs of only two nodes in a cluster of five"},
 	},
 	Details: givenDetails,
 	Prepare: prepareGiven,
@@ -72,7 +72,7 @@ func prepareGiven(flags *flag.FlagSet) cli.RunFunc {
 func readGivenLogs(args []string, stdin io.Reader) (string, error) {
 	switch {
 	case len(args) > 1:
-		return "", cli.UsageError("%d arguments: put all logs in one pair of quotes, as in '1 2 / 1 3'", len(args))
+		return "", cli.UsageError(`%d arguments: put all logs in one pair of quotes, as in "1 2 / 1 3"`, len(args))
 	case len(args) == 1 && args[0] != cli.StdinArgument:
 		return args[0], nil
 	}

@@ -51,6 +51,15 @@ func TestHelpPointsToNothingInACheckout(t *testing.T) {
 	}
 }
 
+// The Windows Command Prompt passes single quotes on to the program.
+func TestHelpHasNoSingleQuotes(t *testing.T) {
+	t.Parallel()
+	require.NotRegexp(t, `\s'\w`, printed(t, "help"))
+	for _, s := range program.Subcommands {
+		require.NotRegexp(t, `\s'\w`, printed(t, "help", s.Name))
+	}
+}
+
 func TestNamesAreListedAndSuggested(t *testing.T) {
 	t.Parallel()
 	require.Regexp(t, `(?s)^first-election +lesson +The first election\n.*\nelect-s1 +challenge`, printed(t, "list"))

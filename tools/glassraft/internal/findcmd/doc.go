@@ -1,6 +1,6 @@
 // Package findcmd is the subcommand find, which looks for a run in which a condition holds:
 //
-//	glassraft find 'leaders = 2'
+//	glassraft find "leaders = 2"
 //
 // core/find does the searching; this package reads the flags, saves the progress and prints the result. Read find.go, then
 // the kind of search that you need: random.go, explore.go (-depth) or challenge.go (-challenge). results.go has the format of

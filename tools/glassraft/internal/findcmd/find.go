@@ -24,11 +24,11 @@ var Subcommand = cli.Subcommand{
 	Arguments: "CONDITION...",
 	Summary:   "look for a run in which a condition holds, and print the run as a script",
 	Examples: []cli.Example{
-		{Command: "find 'leaders = 2'", Description: "find a run with two leaders at once"},
-		{Command: "find -config 'break=vote-not-persisted' 'not safe'", Description: "inject a bug into the driver, and find a run in which it violates safety"},
-		{Command: "find -from first-election 'term = 3'", Description: "continue from the end of a lesson or a script"},
+		{Command: `find "leaders = 2"`, Description: "find a run with two leaders at once"},
+		{Command: `find -config "break=vote-not-persisted" "not safe"`, Description: "inject a bug into the driver, and find a run in which it violates safety"},
+		{Command: `find -from first-election "term = 3"`, Description: "continue from the end of a lesson or a script"},
 		{Command: "find -challenge elect-s1", Description: "find the shortest solution of a challenge"},
-		{Command: "find -runs 100 -shard 0/2 -save a.ndjson 'not safe'", Description: "do half of the runs on this machine; -merge combines the saved files"},
+		{Command: `find -runs 100 -shard 0/2 -save a.ndjson "not safe"`, Description: "do half of the runs on this machine; -merge combines the saved files"},
 	},
 	FlagGroups: []cli.FlagGroup{
 		{Title: "The cluster", Names: []string{"config", "from", "nodes", "clients"}},
@@ -94,7 +94,7 @@ func prepareFind(flags *flag.FlagSet) cli.RunFunc {
 	flags.IntVar(&f.world.Clients, "clients", usual.Clients, "`number` of clients")
 	flags.Func("weather", "how often nodes crash and the network fails, like hostility in a script; each run picks one of these `levels` at random (default calm,lossy,rough,cruel)", f.setWeather)
 	flags.Func("surprises", "how often rare events happen, such as membership changes and torn writes. Each run picks one of these `numbers` at random: 20 means one event in 20, and 0 means never (default 0,100,20,5)", f.setSurprises)
-	flags.StringVar(&f.config, "config", "", "`options` of the cluster, as in the config line of a script: 'prevote=true break=hard-state-first'")
+	flags.StringVar(&f.config, "config", "", "`options` of the cluster, as in the config line of a script: \"prevote=true break=hard-state-first\"")
 	flags.StringVar(&f.from, "from", "", "continue all runs from the end of this `file`: a script, a saved run or the name of a lesson; - reads standard input")
 	flags.BoolVar(&f.knownFaults, "known-faults", false, "steer most runs towards etcd/raft's known bugs, and report them. By default, a run that hits one is skipped with a note; the manual lists the exceptions")
 	flags.BoolVar(&f.plain, "plain", false, "give all runs the same nodes and options, inject faults only at random, and don't check each step against Raft's rules")
@@ -132,7 +132,7 @@ func hasOtherFlags(flags *flag.FlagSet, allowed ...string) (has bool) {
 // searchFor does the random or the exhaustive search for some conditions.
 func (f *findCommand) searchFor(ctx context.Context, args []string, flags *flag.FlagSet) error {
 	if len(args) == 0 {
-		return cli.UsageError("no condition: want one like 'leaders = 2'")
+		return cli.UsageError(`no condition: want one like "leaders = 2"`)
 	}
 	for _, text := range args {
 		c, err := script.ParseCondition(text)

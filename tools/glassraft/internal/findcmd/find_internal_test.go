@@ -38,7 +38,7 @@ func TestTheManualsExampleOfFromFindsARun(t *testing.T) {
 	require.NoError(t, err)
 	_, rest, _ := strings.Cut(string(page), "Save it as `script.txt`:\n\n```glassraft\n")
 	text, rest, _ := strings.Cut(rest, "```")
-	require.Contains(t, rest, "\nglassraft find -from script.txt 'S2.value(x) = 5'\n")
+	require.Contains(t, rest, "\nglassraft find -from script.txt \"S2.value(x) = 5\"\n")
 	file := t.TempDir() + "/script.txt"
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
 	status, out, errs := found(t, "-from", file, "S2.value(x) = 5")
@@ -53,7 +53,7 @@ func TestFindRefusesBadInput(t *testing.T) {
 		args []string
 		want string
 	}{
-		"no condition":               {nil, "no condition: want one like 'leaders = 2'"},
+		"no condition":               {nil, `no condition: want one like "leaders = 2"`},
 		"a condition with a slip":    {[]string{"leadres = 2"}, `"leadres = 2": unknown subject`},
 		"a shard beyond the last":    {[]string{"-shard", "3/3", "safe"}, `"3/3" is not a shard (expected i/n with i from 0 to n-1, such as 0/3)`},
 		"shards of every order":      {[]string{"-depth", "2", "-shard", "0/2", "safe"}, "-depth can't be combined with -shard"},
