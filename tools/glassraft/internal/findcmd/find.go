@@ -34,7 +34,7 @@ var Subcommand = cli.Subcommand{
 		{Title: "The cluster", Names: []string{"config", "from", "nodes", "clients"}},
 		{Title: "Random runs", Names: []string{"runs", "events", "weather", "surprises", "known-faults", "plain", "shortest", "page"}},
 		{Title: "Try every order instead", Names: []string{"challenge", "depth", "campaigns", "proposals", "crashes"}},
-		{Title: "Cores, machines and interruptions", Names: []string{"cores", "shard", "save", "resume", "merge"}},
+		{Title: "Cores, machines and interruptions", Names: []string{"cores", "shard", "save", "resume", "merge", "complete"}},
 	},
 	Completions: map[string]func() []string{"from": scriptfile.Names, "challenge": scriptfile.ChallengeNames},
 	Details:     findDetails,
@@ -57,7 +57,8 @@ The runs are numbered, and a run with a given number is always the same, however
 you interrupt the search. If a safety check was turned off or inconclusive in some runs, find prints a note.
 
 Exit status: like a test, and unlike grep, find fails if it finds something. The status is 0 if no run was found, 1 if one was
-found, 2 if the command line or a file is invalid or the search failed, and 130 after an interrupt.
+found, 2 if the command line or a file is invalid or the search failed, and 130 after an interrupt. With -merge -complete,
+it is 3 if no run was found and a shard is missing or unfinished.
 `
 
 // Upper limits of the flags -runs, -cores and -shard. They are far above any practical value.
@@ -107,13 +108,16 @@ func prepareFind(flags *flag.FlagSet) cli.RunFunc {
 	f.exhaustive.register(flags)
 	challenge := flags.String("challenge", "", "solve the challenge in this `file`, or the built-in challenge with this name; -depth then limits the number of moves")
 	merge := flags.Bool("merge", false, "instead of searching, merge the files of saved results that you pass as arguments")
+	complete := flags.Bool("complete", false, "with -merge: exit with status 3 if no run was found and a shard is missing or unfinished")
 	return func(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		f.stdout, f.stderr = stdout, stderr
 		switch {
-		case *merge && hasOtherFlags(flags, "merge", "page"):
-			return cli.UsageError("-merge takes files, and no flag other than -page")
+		case *merge && hasOtherFlags(flags, "merge", "page", "complete"):
+			return cli.UsageError("-merge takes files, and no flag other than -page and -complete")
 		case *merge:
-			return f.merge(args)
+			return f.merge(args, *complete)
+		case *complete:
+			return cli.UsageError("-complete needs -merge")
 		case *challenge == "":
 			return f.searchFor(ctx, args, flags)
 		case len(args) > 0 || hasOtherFlags(flags, "challenge", "depth", "config", "cores"):

@@ -8,8 +8,9 @@ import (
 	"glassraft/tools/glassraft/internal/cli"
 )
 
-// merge reports the results of several shards as those of one search.
-func (f *findCommand) merge(files []string) error {
+// merge reports the results of several shards as those of one search. If needsAll is set, it returns cli.ErrUndecided for
+// an incomplete search that has found nothing.
+func (f *findCommand) merge(files []string, needsAll bool) error {
 	if len(files) == 0 {
 		return cli.UsageError("-merge: no file: want those that -save has written")
 	}
@@ -32,7 +33,12 @@ func (f *findCommand) merge(files []string) error {
 			}
 		}
 	}
-	return f.report(f.combineShards(first, shards))
+	total := f.combineShards(first, shards)
+	err := f.report(total)
+	if err == nil && needsAll && !total.Finished {
+		return cli.ErrUndecided
+	}
+	return err
 }
 
 // plainAdvice returns advice for two shards of which only one has varied runs, and otherwise "".
