@@ -98,19 +98,26 @@ func readDocPage(root string, listed dist.DocPage) (docPage, error) {
 	return p, nil
 }
 
-// readMarkdown returns the text of a page. Those of the questions and of the example driver's source are made from their files.
+// readMarkdown returns the text of a page. Those of the questions, the example driver's source and the recipes are made from their files.
 func readMarkdown(folder, name string) ([]byte, error) {
-	if name == dist.QuestionsPage {
+	switch name {
+	case dist.QuestionsPage:
 		return questionsMarkdown()
+	case dist.DriverSourcePage:
+		return listingMarkdown("# The example driver's source\n\n[Writing a driver](driver.md) explains these files.\n", filepath.Join(folder, "driver", "*.go"))
+	case dist.RecipesPage:
+		return listingMarkdown("# Recipes\n\n[Hosting](hosting.md) and [Finding a run](find.md) explain these files.\n", filepath.Join(folder, "recipes", "*.*"))
 	}
-	if name != dist.DriverSourcePage {
-		return os.ReadFile(filepath.Join(folder, name+".md"))
-	}
-	files, err := filepath.Glob(filepath.Join(folder, "driver", "*.go"))
+	return os.ReadFile(filepath.Join(folder, name+".md"))
+}
+
+// listingMarkdown returns a page that shows the files that match pattern, apart from tests.
+func listingMarkdown(introduction, pattern string) ([]byte, error) {
+	files, err := filepath.Glob(pattern)
 	if err != nil {
 		return nil, err
 	}
-	text := []byte("# The example driver's source\n\n[Writing a driver](driver.md) explains these files.\n")
+	text := []byte(introduction)
 	for _, file := range files {
 		if strings.HasSuffix(file, "_test.go") {
 			continue
@@ -119,7 +126,7 @@ func readMarkdown(folder, name string) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		text = fmt.Appendf(text, "\n## %s\n\n```go\n%s```\n", filepath.Base(file), source)
+		text = fmt.Appendf(text, "\n## %s\n\n```%s\n%s```\n", filepath.Base(file), filepath.Ext(file)[1:], source)
 	}
 	return text, nil
 }

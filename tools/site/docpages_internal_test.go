@@ -23,6 +23,7 @@ func TestLinksOfDocPages(t *testing.T) {
 		"../web/lessons/first-election.txt": "index.html#lesson.first-election",
 		"../web/challenges/elect-s1.txt":    "index.html#challenge.elect-s1",
 		"driver/loop.go":                    "driver-source.html#loopgo",
+		"recipes/slurm.sh":                  "recipes.html#slurmsh",
 		"https://raft.github.io":            "https://raft.github.io",
 	} {
 		got, err := rewriteLinks(`<a href="` + link + `">`)
