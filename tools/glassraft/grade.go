@@ -38,6 +38,7 @@ var gradeSubcommand = cli.Subcommand{
 	},
 	Completions: map[string]func() []string{"challenge": scriptfile.ChallengeNames, "encoding": func() []string { return table.Encodings }},
 	Details:     gradeDetails,
+	TakesFiles:  func(*flag.FlagSet) bool { return true },
 	Prepare:     prepareGrade,
 }
 

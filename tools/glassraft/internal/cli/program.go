@@ -12,7 +12,8 @@ import (
 
 // Program is a command with subcommands.
 type Program struct {
-	Subcommands []Subcommand // in the order in which the help shows them
+	Subcommands      []Subcommand // in the order in which the help shows them
+	ExpandsWildcards bool         // for Windows, whose shells leave wildcards to the program
 }
 
 // Lookup returns the subcommand with this name.
@@ -43,7 +44,7 @@ func (p Program) Run(ctx context.Context, args []string, stdout, stderr io.Write
 		name = "version"
 	}
 	if s, found := p.Lookup(name); found {
-		return s.run(ctx, args, stdout, stderr)
+		return s.run(ctx, args, p.ExpandsWildcards, stdout, stderr)
 	}
 	suggestion := ""
 	if nearest, found := script.Nearest(strings.ToLower(name), p.names()); found {

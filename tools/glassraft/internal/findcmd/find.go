@@ -38,6 +38,7 @@ var Subcommand = cli.Subcommand{
 	},
 	Completions: map[string]func() []string{"from": scriptfile.Names, "challenge": scriptfile.ChallengeNames},
 	Details:     findDetails,
+	TakesFiles:  func(flags *flag.FlagSet) bool { return flags.Lookup("merge").Value.String() == "true" },
 	Prepare:     prepareFind,
 }
 
