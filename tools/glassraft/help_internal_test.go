@@ -98,6 +98,19 @@ func TestBashCompletesFlagsAndNames(t *testing.T) {
 	}
 }
 
+// With the option filenames, bash would add a slash to a name that is also that of a folder.
+func TestBashOffersNoFilesWhereNoneAreTaken(t *testing.T) {
+	suite.FullOnly(t, "needs bash")
+	t.Parallel()
+	script := printed(t, "completion", "bash") + `compopt() { echo "$*"; }; `
+	for line, want := range map[string]string{"list l": "lessons", "help gi": "given", "completion b": "bash"} {
+		call := "COMP_WORDS=(glassraft " + line + `); COMP_CWORD=2; _glassraft; echo "${COMPREPLY[*]}"`
+		out, err := exec.CommandContext(t.Context(), "bash", "-c", script+call).CombinedOutput()
+		require.NoError(t, err, string(out))
+		require.Equal(t, "+o filenames\n"+want+"\n", string(out), line)
+	}
+}
+
 func TestZshAndFishGetFlagsAndNames(t *testing.T) {
 	t.Parallel()
 	require.Regexp(t, `'\*-from\[continue[^]']*\]:value:\{compadd -- first-election [^']*; _files\}'`, printed(t, "completion", "zsh"))

@@ -58,6 +58,10 @@ func bashCompletion(all []completion) string {
 	var subcommands []string
 	for _, c := range all {
 		subcommands = append(subcommands, c.Name)
+		if len(c.flags) == 0 && c.TakesFiles == nil {
+			fmt.Fprintf(&cases, "    '%s '*) words='%s' files=no ;;\n", c.Name, c.words(""))
+			continue
+		}
 		var flags []string
 		for _, f := range c.flags {
 			flags = append(flags, "-"+f.Name)
@@ -71,9 +75,9 @@ func bashCompletion(all []completion) string {
 	return fmt.Sprintf(bashScript, strings.Join(subcommands, " "), &cases)
 }
 
-// bashScript offers names and files together. For a word that begins with a dash, it offers flags.
+// bashScript offers names and files together, unless the subcommand takes no files. For a word that begins with a dash, it offers flags.
 const bashScript = `_glassraft() {
-  local current=${COMP_WORDS[COMP_CWORD]} words file
+  local current=${COMP_WORDS[COMP_CWORD]} words file files=yes
   if [[ $COMP_CWORD == 1 ]]; then
     compopt +o filenames 2>/dev/null # A folder may have the name of a subcommand.
     COMPREPLY=($(compgen -W '%s' -- "$current"))
@@ -82,6 +86,10 @@ const bashScript = `_glassraft() {
   case "${COMP_WORDS[1]} ${COMP_WORDS[COMP_CWORD-1]/#--/-} $current" in
 %s  esac
   COMPREPLY=($(compgen -W "$words" -- "$current"))
+  if [[ $files == no ]]; then
+    compopt +o filenames 2>/dev/null
+    return 0
+  fi
   while IFS= read -r file; do
     COMPREPLY+=("$file")
   done < <(compgen -f -- "$current")
