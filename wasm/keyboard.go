@@ -12,7 +12,8 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// onKeyDown sends a key to the model, unless it belongs to the focused control or to the browser.
+// onKeyDown sends a key to the model, unless it belongs to the focused control or to the browser. The keys of an
+// input method don't arrive here, because web/src/input-method.js stops them.
 func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	name := keyName(e)
 	if name == "" || p.pending != nil || p.handleBarMenuKey(e, name, target) {
@@ -116,7 +117,7 @@ func keyName(e *dom.KeyboardEvent) string {
 		}
 	}
 	switch {
-	case e.AltKey(), e.Get("isComposing").Truthy(): // Leave input method keys alone, such as the Enter that confirms a Japanese word.
+	case e.AltKey():
 		return ""
 	case e.CtrlKey() || e.MetaKey():
 		name = strings.ToLower(name)

@@ -124,6 +124,10 @@ func TestSlowFocusedElementsGetTheirKeys(t *testing.T) {
 		p.waitForDraw(func() {
 			evaluate[any](p, `(() => {
 			const field = document.querySelector('[data-input="request"]');
+			// Safari ends the composition first.
+			const confirm = new KeyboardEvent("keydown", { key: "Enter", bubbles: true, keyCode: 229 });
+			field.dispatchEvent(new CompositionEvent("compositionend", { bubbles: true }));
+			field.dispatchEvent(confirm);
 			for (const isComposing of [true, false]) {
 				field.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true, isComposing }));
 			}
