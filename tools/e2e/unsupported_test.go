@@ -11,17 +11,22 @@ import (
 )
 
 const (
-	noQuota = "its protocol can't limit the room for the files of one site"
-	noFocus = "without a window manager, its window never becomes active, so no element matches :focus"
+	noQuota     = "its protocol can't limit the room for the files of one site"
+	noEmulation = "only Chromium's protocol can emulate paper, forced colours and a pinch"
+	noFocus     = "without a window manager, its window never becomes active, so no element matches :focus"
 )
 
 // unsupportedTests lists the tests that a browser can't run, with what its protocol lacks.
 var unsupportedTests = map[browser.Name]map[string]string{
 	browser.Firefox: {
+		"TestSlowOneFingerMovesAZoomedPage":     noEmulation,
+
 		"TestSlowOfflineIsSwitchedOnThePage": noQuota,
 		"TestSlowPageLoadsWithFullStorage":   noQuota,
 	},
 	browser.WebKit: {
+		"TestSlowOneFingerMovesAZoomedPage":     noEmulation,
+
 		"TestSlowOfflineIsSwitchedOnThePage": noQuota,
 		"TestSlowPageLoadsWithFullStorage":   noQuota,
 		"TestSlowSingleFileKeepsItsPolicy":   "it runs nothing before the scripts of a file, so nothing records what the page refuses at its start",
