@@ -19,12 +19,14 @@ const (
 // unsupportedTests lists the tests that a browser can't run, with what its protocol lacks.
 var unsupportedTests = map[browser.Name]map[string]string{
 	browser.Firefox: {
+		"TestSlowForcedColoursShowWhatIsChosen": noEmulation,
 		"TestSlowOneFingerMovesAZoomedPage":     noEmulation,
 
 		"TestSlowOfflineIsSwitchedOnThePage": noQuota,
 		"TestSlowPageLoadsWithFullStorage":   noQuota,
 	},
 	browser.WebKit: {
+		"TestSlowForcedColoursShowWhatIsChosen": noEmulation,
 		"TestSlowOneFingerMovesAZoomedPage":     noEmulation,
 
 		"TestSlowOfflineIsSwitchedOnThePage": noQuota,
