@@ -81,3 +81,16 @@ func TestThemeAndContrast(t *testing.T) {
 	require.Equal(t, ink, p.style("body", "color"))
 	require.Equal(t, before, p.frameText())
 }
+
+// A browser drops a shadow without a warning if its variable has an invalid value.
+func TestSlowShadowsAreDrawn(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.press("menu.Menu")
+	for _, scheme := range []string{"light", "dark"} {
+		p.EmulateMedia(t, "prefers-color-scheme", scheme)
+		for _, selector := range []string{"main", "dialog", ".columns"} {
+			require.NotEqual(t, "none", p.style(selector, "box-shadow"), "%s in %s", selector, scheme)
+		}
+	}
+}
