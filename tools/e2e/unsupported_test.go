@@ -21,6 +21,7 @@ var unsupportedTests = map[browser.Name]map[string]string{
 	browser.Firefox: {
 		"TestSlowForcedColoursShowWhatIsChosen": noEmulation,
 		"TestSlowOneFingerMovesAZoomedPage":     noEmulation,
+		"TestSlowPaperGetsTheLightColours":      noEmulation,
 
 		"TestSlowOfflineIsSwitchedOnThePage": noQuota,
 		"TestSlowPageLoadsWithFullStorage":   noQuota,
@@ -28,6 +29,7 @@ var unsupportedTests = map[browser.Name]map[string]string{
 	browser.WebKit: {
 		"TestSlowForcedColoursShowWhatIsChosen": noEmulation,
 		"TestSlowOneFingerMovesAZoomedPage":     noEmulation,
+		"TestSlowPaperGetsTheLightColours":      noEmulation,
 
 		"TestSlowOfflineIsSwitchedOnThePage": noQuota,
 		"TestSlowPageLoadsWithFullStorage":   noQuota,
