@@ -17,6 +17,7 @@ const (
 	chartWidthDefault  = 1200 // until the browser has measured it
 	chartWidthNarrow   = 600  // in a narrower chart, a row's name is drawn above the row
 	chartLetterWidth   = 7.4
+	chartMargin        = 6
 	chartNameWidthMax  = 240
 	chartShapeWidthMin = 3
 )
@@ -41,7 +42,7 @@ func newChartLayout(m *app.Model) *chartLayout {
 			c.left = max(c.left, min(textWidth(name)*1.25+16, chartNameWidthMax))
 		}
 	}
-	c.left, c.right = max(c.left, 6), c.right-6
+	c.left, c.right = max(c.left, chartMargin), c.right-chartMargin
 	return c
 }
 
@@ -75,7 +76,9 @@ func drawChart(b *ui.Builder, m *app.Model) {
 		return
 	}
 	axis := c.y(len(c.Rows))
-	b.SetRoot(ui.RootChart, "height", ui.Coord(c.gapLabelY()+12))
+	width, height := ui.Coord(c.right+chartMargin), ui.Coord(c.gapLabelY()+12)
+	// The chart isn't drawn again for printing. The viewBox lets it shrink to fit the paper.
+	b.SetRoot(ui.RootChart, "height", height, "viewBox", "0 0 "+width+" "+height)
 	b.AddGroup("chart.shapes", [3]int{m.Session.Generation, m.LogView.Cluster(), int(c.right)}, func() {
 		b.Add(ui.RootChart, "chart.shapes", "svg:g", "translate", "no")
 		gaps, rows := b.Add("chart.shapes", "chart.gaps", "svg:g"), b.Add("chart.shapes", "chart.rows", "svg:g")

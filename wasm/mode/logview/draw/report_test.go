@@ -214,3 +214,13 @@ func TestChartLabelsGiveWayInANarrowWindow(t *testing.T) {
 		require.Equal(t, want, textsWithClass(scene.Draw(m), "svg:text", ""), width)
 	}
 }
+
+// Without a viewBox, a printed chart is cut off at the edge of the paper.
+func TestChartCanShrinkToFitPaper(t *testing.T) {
+	t.Parallel()
+	m := withAccount(t, &recording.Account{Chart: recording.Chart{To: 100, Rows: []string{"a"}}})
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootChart, Size: stage.Size{Width: 1300}}))
+	chart, found := scenetest.Find(scene.Draw(m), ui.RootChart)
+	require.True(t, found)
+	require.Equal(t, "0 0 1300.0 "+scenetest.Attr(chart, "height"), scenetest.Attr(chart, "viewBox"))
+}
