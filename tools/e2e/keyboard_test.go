@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/tools/e2e"
 )
 
 func TestSlowTabReachesEverything(t *testing.T) {
@@ -373,4 +374,17 @@ func TestLetterShortcutsWorkOnEveryLayout(t *testing.T) {
 	require.False(t, isPresenting(`key: "З", code: "KeyP", shiftKey: true`))
 	p.waitForDraw(func() { press("body", `key: "л", code: "KeyK", ctrlKey: true`) })
 	require.True(t, p.exists("match"))
+}
+
+func TestSlowTheManualsSearchIgnoresAnInputMethodsEnter(t *testing.T) {
+	t.Parallel()
+	tab := newChangingHost(t).openBare(t, asBuilt)
+	tab.Navigate(t, tab.URL+"help.html")
+	heard := e2e.Evaluate[[]bool](t, tab, `((field) => [true, false].map((isComposing) => {
+		let isHeard = false;
+		field.addEventListener("keydown", () => { isHeard = true; });
+		field.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true, isComposing }));
+		return isHeard;
+	}))(document.querySelector("#search-field"))`)
+	require.Equal(t, []bool{false, true}, heard)
 }

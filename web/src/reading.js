@@ -1,5 +1,6 @@
 // reading.js gives a page of the manual the theme that the visitor has chosen, and its search. The index is loaded for the first query.
 
+import "./input-method.js";
 import { removeLoginParameter } from "./login.js";
 import { storedTheme } from "./stored-theme.js";
 
