@@ -4,11 +4,11 @@
 # Set the values marked FILL IN, and run "sh slurm.sh" in an empty folder that all nodes share.
 # glassraft must be on the PATH of every node. To continue an interrupted search, run this again.
 #
-# The job find-merge gives the answer, and prints any run that was found to find-merge.out:
+# The job find-merge prints any run that was found to find-merge.out. Its exit status gives the answer:
 #
 #   0  Nothing was found.
 #   1  A run was found.
-#   2  The results are missing or can't be read.
+#   2  There are no result files, or one is unreadable or from another search.
 #   3  Nothing was found so far, but a shard is missing or unfinished.
 #
 # The array and a merge that depends on it were tried on Slurm 22.05, with one node. This script,
