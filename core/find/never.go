@@ -44,7 +44,7 @@ type T interface {
 //   - The world is invalid, runs is less than 1, or the test's context ends before the search does.
 //   - The condition can never hold, names a node that no run had, or uses a value(KEY) that the state machine can't
 //     supply.
-//   - The state machine rejects every request.
+//   - The state machine rejects every request, or World.Machine is not set and the built-in store would.
 //   - The condition has violated(P), and the world doesn't check the property P at all. The error names the field to
 //     set: World.Model for the Linearizability of your own state machine, World.Machine for Determinism and Snapshot
 //     Restore, and World.Config.CheckSteps for a single-step rule. The condition "not safe" needs none of them.
@@ -60,7 +60,7 @@ func Never(t T, w World, runs int, condition string) {
 		return
 	}
 	watched := watchedCondition{condition: c}
-	if err := cmp.Or(watched.checkPossible(), w.Validate(), w.checkProperties(w.Config, propertiesIn(c))); err != nil {
+	if err := cmp.Or(watched.checkPossible(), w.Validate(), w.checkProperties(w.Config, propertiesIn(c)), w.checkRequests(w.Config, w.Begin)); err != nil {
 		t.Errorf("%v", err)
 		return
 	}
@@ -183,8 +183,9 @@ func (w World) logLink(t T, text string, c script.Condition) {
 //
 // Like Never, it fails the test if the condition could not have held, and logs which checks were off or incomplete. It
 // also fails the test if one of the final expect commands has violated(P), and the world doesn't check the property P
-// at all, so use the world that found the bug. If the state machine rejects every request, NeverAgain only logs a note,
-// because rejecting them may be the fix.
+// at all, so use the world that found the bug. It fails if World.Machine is not set, and every request in the script is
+// invalid for the built-in store. Otherwise it only logs the first request that the state machine rejects, because
+// rejecting it may be the fix.
 func NeverAgain(t T, w World, text string) {
 	t.Helper()
 	file, err := script.Parse(unindented(text))
@@ -213,7 +214,13 @@ func NeverAgain(t T, w World, text string) {
 		return
 	}
 	w.Requests = nil // Check all of the script's requests against the model, even those that aren't in Requests.
-	r, reached, err := playUntilGoal(w.machine(), file, watched.goal(), triesFinal)
+	var events []core.Event
+	goal := watched.goal()
+	r, reached, err := playUntilGoal(w.machine(), file, func(r *Run) bool {
+		events = append(events, r.Event)
+		return goal(r)
+	}, triesFinal)
+	unchecked := cmp.Or(watched.checkTested(), w.checkRequests(file.Config, events))
 	switch {
 	case reached:
 		failure := cmp.Or(describeFailure(r), r.stuck().Reason) + onNewLines(panicStack(r))
@@ -222,8 +229,8 @@ func NeverAgain(t T, w World, text string) {
 		t.Errorf("%v%s", err, onNewLines(stack.In(err)))
 	case r.Cluster.Events() == 0:
 		t.Errorf("the script has no events to play")
-	case watched.checkTested() != nil:
-		t.Errorf("%v", watched.checkTested())
+	case unchecked != nil:
+		t.Errorf("%v", unchecked)
 	default:
 		played := Result{Runs: 1, Coverage: Coverage{}}
 		w.addGaps(played.Coverage, r)
@@ -239,17 +246,22 @@ func NeverAgain(t T, w World, text string) {
 	}
 }
 
-// logRejection logs a note if the state machine rejected every request in a script's run.
+// logRejection logs a note if the state machine rejected a request in a script's run.
 func (w World) logRejection(t T, file *script.File, r *Run) {
 	t.Helper()
 	hint := ""
 	if w.Machine == nil && file.Config.Machine == core.MachineKV {
-		// Only a run with World.Machine records the responses, so play the script again with fsm.KV as World.Machine.
-		w.Machine, hint = func() fsm.StateMachine { return fsm.NewKV() }, "; World.Machine is not set"
-		r, _, _ = playUntilGoal(w.machine(), file, func(*Run) bool { return false }, 1)
+		// Only a run with World.Machine records the responses, so play the script again with fsm.KV as World.Machine. The
+		// world's State and Model are meant for another type.
+		builtIn := World{Machine: func() fsm.StateMachine { return fsm.NewKV() }}
+		r, _, _ = playUntilGoal(builtIn.machine(), file, func(*Run) bool { return false }, 1)
+		hint = "; World.Machine is not set"
 	}
-	if r != nil && r.machine.CheckAccepted() != nil {
-		t.Logf("note: %v%s", r.machine.CheckAccepted(), hint)
+	if r == nil {
+		return
+	}
+	if request, response, found := r.machine.FirstRejected(); found {
+		t.Logf("note: the state machine rejected the request %q with %v%s", request, response, hint)
 	}
 }
 

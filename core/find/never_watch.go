@@ -2,6 +2,7 @@ package find
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"sync/atomic"
 
@@ -9,6 +10,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/internal/condition"
 	"glassraft/core/script"
+	"glassraft/core/view"
 	"glassraft/fsm"
 )
 
@@ -84,4 +86,24 @@ func (w World) checkProperties(config core.Config, properties []check.Property) 
 		return fmt.Errorf("violated(%v) can't be checked: set %s", p, missing)
 	}
 	return nil
+}
+
+// checkRequests returns an error if a test has no World.Machine, but has requests that are all invalid for the built-in
+// store. Those must be meant for the user's own state machine, which would then never run.
+func (w World) checkRequests(config core.Config, events []core.Event) error {
+	requests := slices.Clone(w.Requests)
+	for _, e := range events {
+		switch e := e.(type) {
+		case core.Propose:
+			requests = append(requests, e.Request)
+		case core.Read, core.ClientAct:
+			return nil
+		}
+	}
+	isValid := func(request string) bool { return view.CheckRequest(request) == nil }
+	isBuiltIn := w.Machine == nil && config.Machine == core.MachineKV
+	if !isBuiltIn || len(requests) == 0 || slices.ContainsFunc(requests, isValid) {
+		return nil
+	}
+	return fmt.Errorf("the built-in store rejects every request, such as %q: set World.Machine to test your own state machine", requests[0])
 }

@@ -1,6 +1,8 @@
 package find_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -93,18 +95,25 @@ func TestTheScriptOfAPanicInGetNeedsNoModel(t *testing.T) {
 }
 
 // Rejecting a request may be the fix for a bug, so it doesn't fail the test.
-func TestNeverAgainNotesThatEveryRequestWasRejected(t *testing.T) {
+func TestNeverAgainNotesTheFirstRejectedRequest(t *testing.T) {
 	t.Parallel()
-	const note = "note: the state machine rejected every request that could change it, such as \"lock a\""
+	const note = "note: the state machine rejected the request \"lock a\""
 	refusing := find.World{Machine: func() fsm.StateMachine { return &refuser{} }}
+	wrapped := find.World{Machine: func() fsm.StateMachine { return struct{ *fsm.KV }{fsm.NewKV()} }}
+	ownState := find.World{State: func(m fsm.StateMachine) string { return fmt.Sprint(m.(*refuser)) }}
 	for name, row := range map[string]struct {
 		world          find.World
 		requests, want string
 	}{
-		"your own machine":        {refusing, "propose 1 get a\npropose 1 lock a\npropose 1 get b\n", note},
-		"the built-in store":      {find.World{}, "propose 1 get a\npropose 1 lock a\n", note + ".*; World.Machine is not set"},
-		"one request is accepted": {find.World{}, "propose 1 lock a\npropose 1 set a 1\n", "^$"},
-		"there is no request":     {find.World{}, "", "^$"},
+		"your own machine":             {refusing, "propose 1 lock a\npropose 1 lock b\n", note},
+		"your own machine accepts one": {wrapped, "propose 1 set a 1\npropose 1 lock a\npropose 1 lock b\n", note},
+		"a get is valid":               {find.World{}, "propose 1 get a\npropose 1 lock a\n", note + ".*; World.Machine is not set"},
+		"a read is valid":              {find.World{}, "read 1 a\npropose 1 lock a\n", note},
+		"a client is valid":            {find.World{}, "add-clients 1 operations=1\npropose 1 lock a\nrun for 1s\n", note},
+		"a write is valid":             {find.World{}, "propose 1 lock a\npropose 1 set a 1\n", note},
+		"State is for another machine": {ownState, "propose 1 lock a\npropose 1 set a 1\n", note},
+		"every request is accepted":    {find.World{}, "propose 1 set a 1\n", "^$"},
+		"there is no request":          {find.World{}, "", "^$"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			test := &listener{T: t}
@@ -112,6 +121,28 @@ func TestNeverAgainNotesThatEveryRequestWasRejected(t *testing.T) {
 			require.Empty(t, test.errors)
 			require.Regexp(t, row.want, test.logs)
 		})
+	}
+}
+
+func TestAForgottenMachineFailsTheTest(t *testing.T) {
+	t.Parallel()
+	w := find.Usual()
+	w.Requests = []string{"lock a", "@anna/1 unlock a"}
+	w.State = func(m fsm.StateMachine) string { return fmt.Sprint(m.(*refuser)) }
+	again := &listener{T: t}
+	find.NeverAgain(again, w, singleLeader+"propose 1 lock a\nstabilize\n")
+	require.Contains(t, again.errors, "set World.Machine")
+
+	for _, row := range []struct {
+		more    []string
+		machine core.Machine
+		fails   bool
+	}{{nil, core.MachineKV, true}, {[]string{"get a"}, core.MachineKV, false}, {nil, core.MachineAppender, false}} {
+		w, test := w, &listener{T: t}
+		w.Requests, w.Config.Machine = append(row.more, w.Requests...), row.machine
+		find.Never(test, w, 1, "not safe")
+		require.Equal(t, row.fails, strings.Contains(test.errors, "set World.Machine"), test.errors)
+		require.Equal(t, row.fails, test.errors != "")
 	}
 }
 
