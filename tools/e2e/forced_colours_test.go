@@ -27,6 +27,13 @@ func TestSlowForcedColoursShowWhatIsChosen(t *testing.T) {
 		require.Equal(t, "solid", p.style(testID("menu.Menu.contrast"), "outline-style"))
 		require.Equal(t, "none", p.style(`.columns button:not([aria-pressed="true"], :focus)`, "outline-style"))
 	})
+	p.run("the open chapter of the course", func(t *testing.T, p *page) {
+		const open = `.course h3 > [aria-expanded="true"]`
+		p.press("lessons")
+		defer p.key(kb.Escape)
+		p.WaitUntil(t, query(open)+" !== null")
+		require.Equal(t, "solid", p.style(open, "outline-style"))
+	})
 	p.run("a row in the command palette", func(t *testing.T, p *page) {
 		p.waitForDraw(func() { p.SendKeys(t, "k", kb.ModifierCtrl) })
 		p.keys("crash")
