@@ -85,7 +85,7 @@ func TestReportsTellTheTruth(t *testing.T) {
 			never: []string{"The cluster had no leader", "started an election", "campaigned", "is off here"},
 		},
 		"two-of-three-down": {
-			says: []string{"etcd-2 stopped suddenly while etcd-1 was down, so no write could succeed for 14.6 s",
+			says: []string{"etcd-2 stopped suddenly while etcd-1 was down, so there was no quorum and no write could succeed for 14.6 s",
 				"Losing etcd-2 cost the cluster its quorum: with one of three voters left, it could neither elect a leader nor accept writes",
 				"stepped down at 16:07:16.112", "etcd-3 won the election for term 3 at 16:07:29.424", "it restarted at 16:07:28.980", "refused connections",
 				"etcd-3 became the leader", "Find out why etcd-1 and etcd-2 stopped"},
@@ -97,7 +97,7 @@ func TestReportsTellTheTruth(t *testing.T) {
 			never: []string{"16:06:50.058", "etcd-2 was added"},
 		},
 		"restarted-too-fast": {
-			says: []string{"etcd-3 received a stop signal while etcd-2 was down, so no write could succeed for 6.6 s", "Losing etcd-3 cost the cluster its quorum",
+			says: []string{"etcd-3 received a stop signal while etcd-2 was down, so there was no quorum and no write could succeed for 6.6 s", "Losing etcd-3 cost the cluster its quorum",
 				"etcd-2 transferred leadership to etcd-3", "etcd-3 transferred leadership to etcd-1", "etcd-1 won the election for term 5 at 14:29:56.299",
 				"etcd-2 received a stop signal at 14:29:46.883", "it restarted at 14:29:55.956",
 				"Who or what sent the stop signal to etcd-2 and etcd-3",

@@ -227,7 +227,7 @@ func TestAStopThatNobodyNoted(t *testing.T) {
 			"The leader, etcd-3, could not reach a quorum, so no write could succeed for at least 14.3 s.",
 			"Whether the members that etcd-3 could not reach were down or cut off.", "Check the network between the members",
 		},
-		"two-of-three-down/*": {"etcd-2 stopped suddenly while etcd-1 was down, so no write could succeed for at least 14.3 s."},
+		"two-of-three-down/*": {"etcd-2 stopped suddenly while etcd-1 was down, so there was no quorum and no write could succeed for at least 14.3 s."},
 	} {
 		all := plain(t, sample(t, pattern))
 		for i := range all {

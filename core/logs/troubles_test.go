@@ -21,7 +21,7 @@ func TestTroublesAreExplained(t *testing.T) {
 		says, never    []string
 	}
 	certificates := want{
-		cause: "peer-certificate-name", verdict: "and therefore could not win an election",
+		cause: "peer-certificate-name", verdict: "and therefore had no quorum and could not win an election",
 		says: []string{"valid for 192.0.2.9, not 127.0.0.1", "Issue a new certificate", "etcd-3 could not win an election.**"}, never: []string{"stopped", "Start etcd", "Bring back"},
 	}
 	quota := want{cause: "database-full", verdict: "reached its quota", says: []string{"`etcdserver: no space`", " defrag ", "alarm disarm"}, never: []string{"disk"}}
@@ -31,7 +31,7 @@ func TestTroublesAreExplained(t *testing.T) {
 			says: []string{"Start S2 at 127.0.0.1:21304", "--learner"}, never: []string{"--force-new-cluster", "S2 stopped", "connections broke", "process was gone"},
 		},
 		"alone-from-start-3.4": {
-			cause: "no-majority", verdict: "etcd-2 and etcd-3 refused connections, so etcd-1 could not win an election",
+			cause: "no-majority", verdict: "etcd-2 and etcd-3 refused connections, so etcd-1 had no quorum and could not win an election",
 			says: []string{"Start etcd-2 and etcd-3"}, never: []string{"lost its leader", "--election-timeout", "stopped", "Restore"},
 		},
 		"already-bootstrapped-3.4": {

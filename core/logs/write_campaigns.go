@@ -42,6 +42,9 @@ func (w *reportWriter) describeCampaign(c *analysis.Campaign) description {
 	case len(c.Attempts) == 1:
 		result = "could not win the election that it started"
 	}
+	if w.Cluster.LackedQuorum(c) {
+		result = "had no quorum and " + result
+	}
 	verdict := w.claim(proofs, "%s, so %s %s.", strings.Join(clauses, ", and "), name, result)
 	if len(clauses) == 0 {
 		verdict = w.claim(proofs, "%s %s. The logs do not show why.", name, result)

@@ -96,6 +96,8 @@ func (w *reportWriter) summariseGap(g *analysis.LeaderGap) []Claim {
 		text = fmt.Sprintf("%s, %s. These logs do not show why", effect, leader)
 	case g.Cause == analysis.CauseUnreachable && g.IsOneSided():
 		text = fmt.Sprintf("%s, %s, which could no longer be reached", effect, leader)
+	case g.Cause == analysis.CauseNoQuorum && len(g.Decisive) > 0:
+		text = causeClause(g) + ", so there was no quorum and " + effect
 	case g.Cause != analysis.CauseUnknown:
 		text = causeClause(g) + ", so " + effect
 	case g.Disruptor != nil:

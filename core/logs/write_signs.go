@@ -62,7 +62,11 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 		verdict = w.claim(f.Lines, "A process with a different cluster ID contacted this cluster and was rejected")
 	}
 	var blocked []*analysis.Member
+	result := "had no quorum and could not win an election"
 	for _, c := range known.Blocked {
+		if !w.Cluster.LackedQuorum(c) {
+			result = "could not win an election"
+		}
 		blocked, verdict.Lines = append(blocked, c.Member), append(verdict.Lines, w.LineOf(c.Attempts[0]))
 	}
 	isOther := func(m *analysis.Member) bool { return !slices.Contains(blocked, m) }
@@ -72,9 +76,9 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 		verdict.Text += ". This affected connections to or from " + wording.NamesOf(ends)
 	case len(blocked) == 0:
 	case f.Row.IsAboutWriter() && len(blocked) == len(f.Members) && !slices.ContainsFunc(f.Members, isOther):
-		verdict.Text += ", and therefore could not win an election"
+		verdict.Text += ", and therefore " + result
 	default:
-		verdict.Text += "; " + wording.NamesOf(blocked) + " could not win an election"
+		verdict.Text += "; " + wording.NamesOf(blocked) + " " + result
 	}
 	if f.Over && known.OwnRank < cause.Degraded && !w.Cluster.IsOld(f.Lines) { // A mere lack of further lines doesn't prove that it ended.
 		verdict.Text += ". This problem has since ended"

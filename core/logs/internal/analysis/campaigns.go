@@ -238,6 +238,16 @@ func (s Silence) Reason() SilenceReason {
 	return SilenceUnknown
 }
 
+// LackedQuorum reports whether so many peers failed to answer a candidate that the rest could not have elected it. A
+// peer that rejected or ignored the request was within reach, so it doesn't count.
+func (an *Cluster) LackedQuorum(c *Campaign) bool {
+	silent := Filter(c.Silences, func(s Silence) bool {
+		return s.Reason().IsAbsence() || s.Reason() == SilenceObstacle || s.Reason() == SilenceUnknown
+	})
+	voters := max(len(c.Silences)+1, len(an.MembershipAt(c.To).Voters))
+	return (an.KnowsVoters || len(c.Asked) > 0) && voters-len(silent) <= voters/2
+}
+
 // PeersByReason returns the peers that did not vote for the candidate, by reason, and those reasons in order.
 func (c *Campaign) PeersByReason() (peers map[SilenceReason][]fact.ID, reasons []SilenceReason) {
 	peers = map[SilenceReason][]fact.ID{}
