@@ -61,8 +61,8 @@ func (rec *Record) field(quoted string) []byte {
 }
 
 // findLevel looks for a level among the first words of a text in an unknown format, and returns what follows
-// it. A lower-case level counts only after "level=" or between tabs, because "info" and "error" are ordinary
-// words.
+// it. A lower-case level counts only after "level=", in brackets or between tabs, because "info" and "error" are
+// ordinary words.
 func findLevel(text []byte) (level byte, rest []byte) {
 	rest, before := text, byte(' ')
 	for labels := 0; labels <= prefixWordsMax && len(rest) > 0; {
@@ -76,6 +76,7 @@ func findLevel(text []byte) (level byte, rest []byte) {
 		}
 		if end > 0 {
 			word, named := bytes.CutPrefix(rest[:end], []byte("level="))
+			named = named || hasPrefix(word, "[") && word[len(word)-1] == ']'
 			word = bytes.Trim(word, "[]:")
 			if level = parseLevel(word); level != 0 && (named || word[0] < 'a' || before == '\t' && rest[end] == '\t') {
 				return level, rest[end+1:]

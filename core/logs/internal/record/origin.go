@@ -2,6 +2,7 @@ package record
 
 import (
 	"bytes"
+	"regexp"
 	"strings"
 )
 
@@ -83,7 +84,8 @@ func isOtherComponent(text []byte) bool {
 	}
 	word, _ := cutWord(text)
 	isLogfmt := hasPrefix(text, `time=`) || hasPrefix(text, "ts=") || hasPrefix(text, "level=") // logrus, slog and Prometheus
-	isRancher := len(word) > 2 && word[0] == '[' && parseLevel(word[1:len(word)-1]) != 0
+	// Log viewers also put etcd's own level in brackets. Rancher's is in capitals, and its lines have no caller in etcd.
+	isRancher := len(word) > 2 && word[0] == '[' && word[1] < 'a' && parseLevel(word[1:len(word)-1]) != 0 && !namesEtcdSource(text)
 	isTerminalLogrus := len(word) > 5 && word[4] == '[' && parseLevel(word[:4]) != 0 // INFO[0012]
 	return isLogfmt || isRancher || isTerminalLogrus || hasPrefix(text, "Trace[")
 }
@@ -100,6 +102,9 @@ func cutKlogHeader(b []byte) (level byte, rest []byte) {
 	return 0, b
 }
 
+// rancherHeader matches the time that Rancher writes before its level.
+var rancherHeader = regexp.MustCompile(`\d{4}/\d\d/\d\d \d\d:\d\d:\d\d \[`)
+
 // keepIfAboutEtcd reports whether to keep a record. If another component wrote it, the record is marked as Foreign, and
 // is kept only if it reports a problem with etcd. text is the line without its prefix.
 func (r *Reader) keepIfAboutEtcd(rec *Record, text []byte) bool {
@@ -107,6 +112,9 @@ func (r *Reader) keepIfAboutEtcd(rec *Record, text []byte) bool {
 		return true
 	}
 	rec.Foreign = true
+	if hasPrefix(skipBlanks(text), "[") && !rancherHeader.Match(rec.text) {
+		return true // Either program may have written it, so only etcd's own messages count.
+	}
 	isOfK3s := ContainsAny(text, "of the etcd cluster", "local etcd status", "for etcd server", "test etcd conn", "test data store",
 		"Alarm on etcd", "temporary etcd")
 	return isOfK3s || ContainsAny(text, "etcdserver: ", "mvcc: ") || !rec.BelowWarning() && ContainsAny(text, "etcd cluster", "etcd member", "start etcd")
