@@ -67,7 +67,7 @@ func TestTroubleThatNeedsNoRepair(t *testing.T) {
 			healthyWith(t, warning("warn", `"rejected connection on peer endpoint","error":"tls: client didn't provide a certificate"`)),
 			[]string{"peer-certificate-missing"}, []string{"the connecting side presented no certificate"},
 		},
-		"the leader was removed": {sample(t, "healthy-leader-removed-3.5/*"), nil, []string{"etcd-2 was removed", "no leader for 1.1 s", "move-leader"}},
+		"the leader was removed": {sample(t, "healthy-leader-removed-3.5/*"), nil, []string{"etcd-2 was removed", "no leader for 1.1 s", "etcdctl --endpoints LEADER_URL move-leader ID"}},
 		"an alarm was cleared":   {[]log{{"a.log", alarm(":30.", "raised") + alarm(":31.", "disarmed")}}, []string{"corruption-alarm"}, []string{"Someone cleared", "hashkv"}},
 	} {
 		reports, err := read(t, row.logs).Explain(logs.Options{})

@@ -80,7 +80,7 @@ func (w *adviser) minorAdvice() (all []Step) {
 		all = append(all, addLearner)
 	}
 	if slices.ContainsFunc(w.Cluster.Gaps, w.Cluster.FollowsRemoval) {
-		all = append(all, Step{Text: "Next time, transfer leadership before you remove the leader. `etcdctl move-leader ID` avoids the wait for an election.", Lesson: "lesson.hand-over"})
+		all = append(all, Step{Text: "Next time, transfer leadership before you remove the leader. `etcdctl --endpoints LEADER_URL move-leader ID` avoids the wait for an election.", Lesson: "lesson.hand-over"})
 	}
 	if w.plan.repair == Compact {
 		all = append(all, fromTable(cause.KeepQuota, w.Placeholders(nil)))
