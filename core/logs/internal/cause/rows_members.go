@@ -30,6 +30,12 @@ var memberRows = []Row{
 		Remedy: []Step{{Text: "Stop the removed member if it keeps trying to connect. It can rejoin only as a new member, not under its old member ID. A few of these warnings right after a removal are harmless.", Docs: "op-guide/runtime-configuration/#remove-a-member", General: "Stop the removed member if it keeps trying to connect."}},
 	},
 	{
+		ID: "unknown-peer-removed", Label: "removal of unknown peer", Rank: Fatal, Guess: true,
+		Messages: []Message{{"3.4-3.5", "unexpected removal of unknown remote peer"}},
+		Says:     "{member} crashed, probably while replaying the removal of another member.",
+		Remedy:   []Step{{Text: "Copy the data directory of {member}, and upgrade to the latest patch version. etcd 3.5.0 has a bug that causes this crash. If a distribution such as k3s bundles this etcd, upgrade the distribution." + Caution, Docs: "upgrades/"}},
+	},
+	{
 		ID: "already-bootstrapped", Label: "started without data", Rank: Fatal, ProvesPeer: true,
 		Messages: []Message{{"3.0-3.7", "member <me> has already been bootstrapped"}},
 		Says:     "{member} started without data, although a member with the same ID had already been bootstrapped in the cluster.",
