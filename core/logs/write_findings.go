@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/wording"
 )
@@ -63,6 +64,9 @@ func (w *reportWriter) describe(f *analysis.Finding) description {
 		return evenIfNotMain(w.guess(f.Lines, "%s probably froze for a while: the connections to all peers timed out together%s, and then recovered immediately.", wording.NamesOf(w.Cluster.WritersOf(f.Lines)), w.Span(f.Lines)))
 	case analysis.IDRestored, analysis.IDPartlyRestored, analysis.IDNewCluster:
 		return w.describeOrigin(f)
+	case analysis.IDDefragmentation:
+		text := english.Choose(len(f.Lines), "A defragmentation on {member} took {took}", "Defragmentations on {member} took up to {took}")
+		return evenIfNotMain(w.claim(f.Lines, "%s and blocked requests.", w.Placeholders(f.Lines)(text)))
 	case analysis.IDRequestsFailed:
 		return evenIfNotMain(w.summariseOutages())
 	case analysis.IDTermsSkipped:

@@ -39,6 +39,9 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 		return w.forcedRemedy(details)
 	}
 	switch f.ID {
+	case analysis.IDDefragmentation:
+		return []Step{{Text: "Defragment one member at a time, when the load is low. A member cannot read or write its database until it has finished, so send clients to the other members. " +
+			"If it is the leader, first run `etcdctl --endpoints LEADER_URL move-leader ID`.", Link: etcdDocs + "op-guide/maintenance/#defragmentation"}}
 	case analysis.IDFatalError:
 		const rest = " issue tracker for that error. The log lines just before the error often give more detail. Copy the data directory before you change anything in it."
 		return []Step{{Text: "Search etcd's" + rest, general: "Search the program's" + rest}}

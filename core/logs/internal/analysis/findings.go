@@ -32,6 +32,7 @@ const (
 	idMemberCutOff      = "member-cut-off"
 	IDTermsSkipped      = "terms-skipped"
 	IDRequestsFailed    = "requests-failed"
+	IDDefragmentation   = "defragmentation"
 )
 
 // Finding is a diagnosed problem: either a known cause that some lines match, or a problem that is inferred from many
@@ -75,6 +76,7 @@ func diagnose(an *Cluster) {
 	addAbsences(an)
 	addIsolation(an)
 	addFailedRequests(an)
+	addDefragmentation(an)
 	addIgnoredCandidates(an)
 	addSkippedTerms(an)
 	addRollback(an)
@@ -136,7 +138,7 @@ func (f *Finding) followsFrom(higher *Finding) bool {
 	switch {
 	case f.ID == higher.ID:
 		return true
-	case higher.Over && !f.Over:
+	case higher.Over && !f.Over, higher.ID == IDDefragmentation: // addDefragmentation has marked its consequences.
 		return false
 	case f.Rank == cause.Symptom || f.Row != nil && f.Row.Rank == cause.Symptom && higher.Rank == cause.Fatal:
 		return higher.Rank < cause.Client

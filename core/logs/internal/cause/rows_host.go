@@ -40,6 +40,14 @@ var hostRows = []Row{
 		Remedy:   []Step{{Text: "Free up disk space on {member}. Defragmentation writes a second copy of the data next to the original.", Docs: "op-guide/maintenance/#defragmentation", General: AsItIs}},
 	},
 	{
+		ID: "defragmentation-timed-out", Label: "defragmentation timed out", Rank: Degraded, Info: true,
+		Messages: []Message{{"", "failed to defragment etcd database"}},
+		With:     []string{"deadline exceeded"},
+		Says:     "The k3s or RKE2 server gave up waiting for etcd to defragment its database.",
+		Neutral:  "The server gave up waiting for its data store to be defragmented.",
+		Remedy:   []Step{{Text: "Upgrade k3s or RKE2. The server defragments the database whenever it comes up. Older releases give up after 10 or 30 seconds and try again, so with a large database they may never become ready.", Docs: "op-guide/maintenance/#defragmentation"}},
+	},
+	{
 		ID: "disk-full", Label: "disk full", Rank: Fatal, Topic: files,
 		Messages: slices.Concat(startFailures, fileFailures, []Message{{"", "no space left on device"}}),
 		With:     []string{"no space left on device", "disk quota exceeded"},

@@ -116,6 +116,6 @@ func (r *Reader) keepIfAboutEtcd(rec *Record, text []byte) bool {
 		return true // Either program may have written it, so only etcd's own messages count.
 	}
 	isOfK3s := ContainsAny(text, "of the etcd cluster", "local etcd status", "for etcd server", "test etcd conn", "test data store",
-		"Alarm on etcd", "temporary etcd")
+		"Alarm on etcd", "temporary etcd", "defragment etcd")
 	return isOfK3s || ContainsAny(text, "etcdserver: ", "mvcc: ") || !rec.BelowWarning() && ContainsAny(text, "etcd cluster", "etcd member", "start etcd")
 }
