@@ -44,7 +44,8 @@ type T interface {
 //   - The world is invalid, runs is less than 1, or the test's context ends before the search does.
 //   - The condition can never hold, names a node that no run had, or uses a value(KEY) that the state machine can't
 //     supply.
-//   - The state machine rejects every request, or World.Machine is not set and the built-in store would.
+//   - The state machine rejects every request.
+//   - World.Machine is not set, and every request in Requests and Begin is invalid for the built-in store.
 //   - The condition has violated(P), and the world doesn't check the property P at all. The error names the field to
 //     set: World.Model for the Linearizability of your own state machine, World.Machine for Determinism and Snapshot
 //     Restore, and World.Config.CheckSteps for a single-step rule. The condition "not safe" needs none of them.

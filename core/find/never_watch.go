@@ -96,7 +96,7 @@ func (w World) checkRequests(config core.Config, events []core.Event) error {
 		switch e := e.(type) {
 		case core.Propose:
 			requests = append(requests, e.Request)
-		case core.Read, core.ClientAct:
+		case core.Read, core.ClientAct: // These are valid for the built-in store.
 			return nil
 		}
 	}
@@ -105,5 +105,5 @@ func (w World) checkRequests(config core.Config, events []core.Event) error {
 	if !isBuiltIn || len(requests) == 0 || slices.ContainsFunc(requests, isValid) {
 		return nil
 	}
-	return fmt.Errorf("the built-in store rejects every request, such as %q: set World.Machine to test your own state machine", requests[0])
+	return fmt.Errorf("the built-in store rejects every request that this test lists, such as %q: set World.Machine to test your own state machine", requests[0])
 }

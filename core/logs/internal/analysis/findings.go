@@ -138,7 +138,9 @@ func (f *Finding) followsFrom(higher *Finding) bool {
 	switch {
 	case f.ID == higher.ID:
 		return true
-	case higher.Over && !f.Over, higher.ID == IDDefragmentation: // addDefragmentation has marked its consequences.
+	case higher.Over && !f.Over:
+		return false
+	case higher.ID == IDDefragmentation: // addDefragmentation has marked its consequences.
 		return false
 	case f.Rank == cause.Symptom || f.Row != nil && f.Row.Rank == cause.Symptom && higher.Rank == cause.Fatal:
 		return higher.Rank < cause.Client

@@ -23,7 +23,8 @@ const assumedWait = 5 * record.Second
 func addDefragmentation(an *Cluster) {
 	var all, blamed []*fact.Fact
 	for f := range an.Logs.Facts {
-		if f.Kind == fact.Defragmented && f.At > f.Took && !an.Logs.Streams[f.Stream].Mixed {
+		hasStart := f.Kind == fact.Defragmented && f.At > f.Took
+		if hasStart && !an.Logs.Streams[f.Stream].Mixed { // In a mixed log, the member is unknown.
 			all = append(all, f)
 		}
 	}
@@ -35,7 +36,7 @@ func addDefragmentation(an *Cluster) {
 		causes := Map(lines, func(line *fact.Fact) *fact.Fact {
 			return First(all, func(d *fact.Fact) bool { return hasBlocked(an, d, line) })
 		})
-		f.isConsequence = f.isConsequence || !slices.Contains(causes, nil)
+		f.isConsequence = f.isConsequence || len(causes) > 0 && !slices.Contains(causes, nil)
 		blamed = append(blamed, Filter(causes, func(d *fact.Fact) bool { return d != nil })...)
 	}
 	slices.SortFunc(blamed, func(a, b *fact.Fact) int { return cmp.Compare(an.TimeOf(a), an.TimeOf(b)) })
@@ -48,6 +49,6 @@ func addDefragmentation(an *Cluster) {
 func hasBlocked(an *Cluster, d, request *fact.Fact) bool {
 	wait, answered, finished := cmp.Or(request.Took, assumedWait), an.TimeOf(request), an.TimeOf(d)
 	overlap := min(answered, finished) - max(answered-wait, finished-d.Took)
-	differ := d.Member != 0 && request.Member != 0 && d.Member != request.Member // Two clusters may use the same names.
-	return overlap >= wait-wait/4 && !differ && identify(an, d) == identify(an, request)
+	isOtherMember := d.Member != 0 && request.Member != 0 && d.Member != request.Member // Two clusters may use the same names.
+	return overlap >= wait-wait/4 && !isOtherMember && identify(an, d) == identify(an, request)
 }

@@ -106,14 +106,14 @@ func cutKlogHeader(b []byte) (level byte, rest []byte) {
 var rancherHeader = regexp.MustCompile(`\d{4}/\d\d/\d\d \d\d:\d\d:\d\d \[`)
 
 // keepIfAboutEtcd reports whether to keep a record. If another component wrote it, the record is marked as Foreign, and
-// is kept only if it reports a problem with etcd. text is the line without its prefix.
+// is kept only if it reports a problem with etcd, or may be etcd's own. text is the line without its prefix.
 func (r *Reader) keepIfAboutEtcd(rec *Record, text []byte) bool {
 	if r.isDgraph || !isOtherComponent(text) || looksLikeRaft(rec.Message) {
 		return true
 	}
 	rec.Foreign = true
 	if hasPrefix(skipBlanks(text), "[") && !rancherHeader.Match(rec.text) {
-		return true // Either program may have written it, so only etcd's own messages count.
+		return true // Without Rancher's timestamp, this may be etcd's line. As Foreign, it counts only if its message is known.
 	}
 	isOfK3s := ContainsAny(text, "of the etcd cluster", "local etcd status", "for etcd server", "test etcd conn", "test data store",
 		"Alarm on etcd", "temporary etcd", "defragment etcd")
