@@ -244,7 +244,11 @@ func (an *Cluster) LackedQuorum(c *Campaign) bool {
 	silent := Filter(c.Silences, func(s Silence) bool {
 		return s.Reason().IsAbsence() || s.Reason() == SilenceObstacle || s.Reason() == SilenceUnknown
 	})
-	voters := max(len(c.Silences)+1, len(an.MembershipAt(c.To).Voters))
+	known := an.MembershipAt(c.To).Voters
+	voters := max(len(c.Silences)+1, len(known))
+	if len(c.Asked) == 0 { // Then the peers may include learners and removed members.
+		voters, silent = len(known), Filter(silent, func(s Silence) bool { return slices.Contains(known, s.Peer) })
+	}
 	return (an.KnowsVoters || len(c.Asked) > 0) && voters-len(silent) <= voters/2
 }
 
