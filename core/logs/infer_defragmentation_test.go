@@ -22,6 +22,7 @@ func TestADefragmentationExplainsOnlyTheRequestsThatItBlocked(t *testing.T) {
 	slow := func(second int) string { return at(second, "warn", `"apply request took too long","took":"13.7s"`) }
 	failed := at(38, "warn", `"apply request took too long","took":"7s","prefix":"read-only range ","error":"context deadline exceeded"`)
 	timedOut := at(38, "warn", `"retrying of unary invoker failed","error":"context deadline exceeded"`)
+	retried := at(38, "warn", `"waiting for ReadIndex response took too long, retrying","retry-timeout":"500ms"`)
 	for name, row := range map[string]struct {
 		logs               []log
 		blamed, checksDisk bool
@@ -29,6 +30,11 @@ func TestADefragmentationExplainsOnlyTheRequestsThatItBlocked(t *testing.T) {
 		"a slow request":      {[]log{{"a.log", finished(40, "14s") + slow(40)}}, true, false},
 		"a failed request":    {[]log{{"a.log", failed + finished(40, "14s")}}, true, false},
 		"a client's timeout":  {[]log{{"a.log", timedOut + finished(40, "14s")}}, true, false},
+		"an early timeout":    {[]log{{"a.log", timedOut + finished(50, "14s")}}, true, false},
+		"a short one running": {[]log{{"a.log", timedOut + finished(39, "2s")}}, false, false},
+		"a retried read":      {[]log{{"a.log", retried + finished(51, "14s")}}, true, false},
+		"a read just before":  {[]log{{"a.log", retried + finished(52, "14.1s")}}, false, true},
+		"etcd 3.4's wording":  {[]log{{"a.log", at(40, "info", `"defragmented","took":"14s"`) + slow(40)}}, true, false},
 		"in a whole cluster":  {healthyWith(t, finished(40, "14s")+slow(40)), true, false},
 		"only some requests":  {[]log{{"a.log", finished(40, "14s") + slow(40) + slow(59)}}, true, true},
 		"ended earlier":       {[]log{{"a.log", finished(20, "14s") + slow(40)}}, false, true},

@@ -46,9 +46,13 @@ func addDefragmentation(an *Cluster) {
 }
 
 // hasBlocked reports whether the defragmentation d ran on a request's member for at least three quarters of its wait.
+// If the wait is unknown, it is enough that d was running when the request failed, and took that long in all.
 func hasBlocked(an *Cluster, d, request *fact.Fact) bool {
 	wait, answered, finished := cmp.Or(request.Took, assumedWait), an.TimeOf(request), an.TimeOf(d)
 	overlap := min(answered, finished) - max(answered-wait, finished-d.Took)
+	if request.Took == 0 && finished-d.Took < answered && answered <= finished {
+		overlap = d.Took
+	}
 	isOtherMember := d.Member != 0 && request.Member != 0 && d.Member != request.Member // Two clusters may use the same names.
 	return overlap >= wait-wait/4 && !isOtherMember && identify(an, d) == identify(an, request)
 }

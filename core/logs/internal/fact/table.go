@@ -113,6 +113,7 @@ var serverRows = []row{
 	{"3.6", DatabaseSize, "", "recovered v3 backend"},
 	{"3.4", DatabaseSize, "", "finished scheduled compaction"},
 	{"3.4", DatabaseSize, "", "defragmenting"},
+	{"3.4", Defragmented, "", "defragmented"},
 	{"3.5", Defragmented, "", "finished defragmenting directory"},
 }
 
@@ -138,6 +139,7 @@ var fieldSlots = map[string]slot{
 	"response size":            slotResponse,
 	"request content":          slotWritten,
 	"request":                  slotApplied,
+	"retry-timeout":            slotTook,
 	"exceeded-duration":        slotTook,
 	"clock-drift":              slotTook,
 	"election-timeout":         slotTook, // part of the record "starting an etcd server"
