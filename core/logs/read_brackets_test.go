@@ -1,6 +1,7 @@
 package logs_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -21,10 +22,32 @@ func TestALevelInBracketsDoesNotHideALineOfEtcd(t *testing.T) {
 		"[info] something new caller=etcdmain/etcd.go:1":                           nil,
 		"2026/12/18 16:05:30 [FATAL] bootstrap failed: permission denied":          nil,
 		"2026/12/18 16:05:30 [FATAL] no cluster caller=rancher/main.go:1":          nil,
+		"2026/12/18 16:05:30 [WARN] " + removed:                                    {"member-removed"},
+		`[FATAL] failed to purge wal file error="no space left on device"`:         {"fatal-error"},
 		"[FATAL] no cluster":                                                       nil,
 	} {
 		reports, err := read(t, []log{{"a.log", warning("info", `"hello"`) + line + "\n"}}).Explain(logs.Options{})
 		require.NoError(t, err, line)
 		require.ElementsMatch(t, want, reports[0].Causes, line)
+	}
+}
+
+func TestALineOfAnUnknownWriterIsNeitherBlamedOnEtcdNorHidden(t *testing.T) {
+	t.Parallel()
+	for line, mayBeEtcd := range map[string]bool{
+		"[FATAL] bootstrap failed: permission denied":     true,
+		"[FATAL] something new":                           true,
+		"[fatal] Rancher could not start":                 true,
+		"[error] something new":                           true,
+		"[error] 12#12: open() failed":                    false,
+		"2026/12/18 16:05:30 [error] 7#7: write() failed": false,
+		"2026/12/18 16:05:30 [FATAL] no cluster":          false,
+	} {
+		reports, err := read(t, []log{{"a.log", warning("info", `"hello"`) + line + "\n"}}).Explain(logs.Options{})
+		require.NoError(t, err, line)
+		require.Empty(t, reports[0].Causes, line)
+		text := reports[0].String()
+		require.Equal(t, mayBeEtcd, strings.Contains(text, "may be from another program"), text)
+		require.Equal(t, !mayBeEtcd, strings.Contains(text, "no known problem"), text)
 	}
 }

@@ -106,6 +106,9 @@ func (w *reportWriter) mentionUnexplained(add func(...Claim)) {
 		}
 		text += fmt.Sprintf(" %s %s.", which, w.quoteTemplate(all[0]))
 	}
+	if w.Cluster.Logs.HasUnattributed {
+		text += " A line that begins with its level in brackets may be from another program."
+	}
 	add(Claim{Text: text})
 }
 

@@ -94,7 +94,7 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 					continue
 				}
 				lacksContext := len(row.With) > 0 && !has(row.With)
-				if lacksContext || has(row.Unless) {
+				if lacksContext || has(row.Unless) || s.ambiguous && r.Bracketed {
 					continue
 				}
 				if s.ofEtcd || at == 0 && r.Level == 0 || r.FromEtcd() {
@@ -154,4 +154,17 @@ func quoteOf(r *record.Record) string {
 	}
 	text, _, _ = bytes.Cut(text, []byte("\n"))
 	return string(text[:min(len(text), textMax)])
+}
+
+// BeginsWithEtcdPhrase reports whether a message begins like a known cause that only etcd logs.
+func BeginsWithEtcdPhrase(message []byte) bool {
+	for i := range cause.Rows {
+		for _, m := range cause.Rows[i].Messages {
+			start, _, _ := strings.Cut(m.Phrase, "<")
+			if m.Releases != "" && bytes.HasPrefix(message, []byte(start)) && !slices.Contains(cause.Ambiguous, m.Phrase) {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -18,6 +18,8 @@ const unmergedWritesMax = 200_000
 
 // Logs holds what has been read from all logs. Its zero value is empty and ready to use.
 type Logs struct {
+	HasUnattributed bool // an unexplained line may be from etcd or from another program
+
 	Files      []File
 	Streams    []*Stream
 	Partial    bool    // reading has failed before the end of a log
@@ -117,6 +119,7 @@ func (r *Logs) readLog(name string, from io.Reader) error {
 	writers := map[string]*Stream{}
 	strays := strayFacts{logs: r, writers: writers}
 	records.Stray = strays.note
+	records.IsEtcdPhrase = fact.BeginsWithEtcdPhrase
 	defer func() {
 		file.Numbering, file.StrayLines, file.Endings = records.Numbering(), records.StrayLines, records.Endings
 	}()

@@ -100,9 +100,10 @@ func (r *Logs) noteWarning(rec *record.Record, f *fact.Fact, from Origin) {
 		file.FromEtcd, file.Source = true, rec.Source()
 		file.noteDistribution(rec)
 	}
-	if verdict == fact.Harmless || rec.Foreign && f.Kind == fact.None {
+	if verdict == fact.Harmless || rec.Foreign && f.Kind == fact.None && !rec.IsUnattributed() {
 		return
 	}
+	r.HasUnattributed = r.HasUnattributed || f.Kind == fact.None && rec.IsUnattributed()
 	// Lines in the journal may lack a level, so recognise a fatal error by its cause.
 	if rec.Level == 0 && f.Kind == fact.KnownSign && f.EndsProcess() {
 		f.Kind, f.Text = fact.FatalError, f.Quote

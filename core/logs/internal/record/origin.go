@@ -84,10 +84,11 @@ func isOtherComponent(text []byte) bool {
 	}
 	word, _ := cutWord(text)
 	isLogfmt := hasPrefix(text, `time=`) || hasPrefix(text, "ts=") || hasPrefix(text, "level=") // logrus, slog and Prometheus
-	// Log viewers also put etcd's own level in brackets. Rancher's is in capitals, and its lines have no caller in etcd.
-	isRancher := len(word) > 2 && word[0] == '[' && word[1] < 'a' && parseLevel(word[1:len(word)-1]) != 0 && !namesEtcdSource(text)
+	// Log viewers also put etcd's own level in brackets. Such a line is etcd's only if something else in it says so.
+	isBracketed := len(word) > 2 && word[0] == '[' && parseLevel(word[1:len(word)-1]) != 0
+	isEtcd := isBracketed && (namesEtcdSource(text) || ContainsAny(text, "local-member-id", "failed to purge wal", "failed to purge snap", ":2380: bind"))
 	isTerminalLogrus := len(word) > 5 && word[4] == '[' && parseLevel(word[:4]) != 0 // INFO[0012]
-	return isLogfmt || isRancher || isTerminalLogrus || hasPrefix(text, "Trace[")
+	return isLogfmt || isBracketed && !isEtcd || isTerminalLogrus || hasPrefix(text, "Trace[")
 }
 
 // cutKlogHeader parses a header of klog or glog, such as "I1218 16:06:05.000001". The level is 0 if there is none.
@@ -102,8 +103,16 @@ func cutKlogHeader(b []byte) (level byte, rest []byte) {
 	return 0, b
 }
 
-// rancherHeader matches the time that Rancher writes before its level.
-var rancherHeader = regexp.MustCompile(`\d{4}/\d\d/\d\d \d\d:\d\d:\d\d \[`)
+// otherHeader matches Rancher's time and level, and nginx's level and process ID.
+var otherHeader = regexp.MustCompile(`\d{4}/\d\d/\d\d \d\d:\d\d:\d\d \[[A-Z]|\] \d+#\d+: `)
+
+var lowerCaseLevel = regexp.MustCompile(`\[(warn|warning|error)\] `)
+
+// IsUnattributed reports whether a Foreign record may be a problem of etcd's, and so rules out an all-clear. Rancher
+// logs errors all the time, so a level in capitals counts only if it is fatal.
+func (rec *Record) IsUnattributed() bool {
+	return rec.Bracketed && (rec.Fatal() || lowerCaseLevel.Match(rec.text)) && !otherHeader.Match(rec.text)
+}
 
 // keepIfAboutEtcd reports whether to keep a record. If another component wrote it, the record is marked as Foreign, and
 // is kept only if it reports a problem with etcd, or may be etcd's own. text is the line without its prefix.
@@ -112,10 +121,12 @@ func (r *Reader) keepIfAboutEtcd(rec *Record, text []byte) bool {
 		return true
 	}
 	rec.Foreign = true
-	if hasPrefix(skipBlanks(text), "[") && !rancherHeader.Match(rec.text) {
-		return true // Without Rancher's timestamp, this may be etcd's line. As Foreign, it counts only if its message is known.
-	}
 	isOfK3s := ContainsAny(text, "of the etcd cluster", "local etcd status", "for etcd server", "test etcd conn", "test data store",
 		"Alarm on etcd", "temporary etcd", "defragment etcd")
-	return isOfK3s || ContainsAny(text, "etcdserver: ", "mvcc: ") || !rec.BelowWarning() && ContainsAny(text, "etcd cluster", "etcd member", "start etcd")
+	isAboutEtcd := isOfK3s || ContainsAny(text, "etcdserver: ", "mvcc: ") || !rec.BelowWarning() && ContainsAny(text, "etcd cluster", "etcd member", "start etcd")
+	text = skipBlanks(text)
+	_, n := parseDateTime(text)
+	rec.Bracketed = hasPrefix(skipBlanks(text[n:]), "[") && (!isAboutEtcd || !otherHeader.Match(rec.text))
+	isKnown := rec.Bracketed && r.IsEtcdPhrase != nil && r.IsEtcdPhrase(rec.Message)
+	return isAboutEtcd || isKnown || rec.Bracketed && !otherHeader.Match(rec.text)
 }

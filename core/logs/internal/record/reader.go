@@ -27,6 +27,8 @@ type Record struct {
 	// Foreign is true for a line of another component in the same log, such as the API server in k3s. Such a line is
 	// ignored unless its message is a known one.
 	Foreign bool
+	// Bracketed is true for a Foreign line that may be etcd's own, because log viewers also put the level in brackets.
+	Bracketed bool
 
 	text       []byte       // the whole line
 	object     []byte       // the whole JSON object, if there is one
@@ -52,6 +54,8 @@ type Reader struct {
 	// Stray is an optional callback for lines that are not records but may come from etcd, such as the text
 	// of a panic. It may be called before Next has returned the preceding record.
 	Stray func(*Record)
+	// IsEtcdPhrase optionally recognises etcd's messages in lines that have another program's header.
+	IsEtcdPhrase func(message []byte) bool
 
 	from    orderedLines
 	current *line // the record that Next returns
