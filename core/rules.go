@@ -78,7 +78,7 @@ var ruleTexts = [ruleCount]struct {
 	RuleConflictOnlyCut: {
 		name:     "conflict-only-cut",
 		title:    "Delete only on conflict",
-		says:     "a follower deletes entries only from the first one that conflicts with the leader’s",
+		says:     "a follower deletes entries only from the first conflict with the leader’s log onwards",
 		without:  "a follower deletes everything after the entries of an append request, even if nothing conflicts",
 		protects: "Leader Completeness",
 		source:   "Raft paper Figure 2, §5.3",
@@ -119,7 +119,7 @@ var ruleTexts = [ruleCount]struct {
 		name:     "majority-vote",
 		title:    "A majority elects",
 		says:     "a candidate wins only with the votes of a majority",
-		without:  "a candidate wins with one vote less than a majority",
+		without:  "a candidate wins when it is one vote short of a majority",
 		protects: "Election Safety",
 		source:   "Raft paper §5.2",
 	},

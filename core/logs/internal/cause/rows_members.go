@@ -81,7 +81,7 @@ var memberRows = []Row{
 	{
 		ID: "unknown-own-id", Label: "unknown member", Rank: Fatal,
 		Messages: []Message{{"3.4-3.7", "failed to update; member unknown"}, {"3.4-3.7", "failed to find local ID in cluster members"}},
-		Says:     "{member} crashed because the stored member list had no entry for the local member, or for a member whose details were being updated.",
+		Says:     "{member} crashed because its stored member list had no entry for itself, or for a member whose details were being updated.",
 		MayNeed:  ReplaceIfAgain,
 	},
 	{

@@ -53,7 +53,7 @@ var symptomRows = []Row{
 		ID: "request-abandoned", Label: "request abandoned", Rank: Symptom, Topic: availability, EndsWithLeader: true,
 		Messages: []Message{{"3.4-3.7", "apply request took too long"}, {"3.1-3.4", "took too long (<took>) to execute"}},
 		With:     []string{"context canceled", "deadline exceeded"},
-		Says:     "A request to {member} was abandoned after waiting {took} for a response.",
+		Says:     "A client abandoned a request to {member} after waiting {took} for a response.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
@@ -118,7 +118,7 @@ var symptomRows = []Row{
 	{
 		ID: PeerUnknown, Label: "unknown peer", Rank: Symptom,
 		Messages: []Message{{"3.4-3.7", "failed to find remote peer in cluster"}, {"3.0-3.4", "failed to find member <peer> in cluster"}},
-		Says:     "{member} received a request from a peer that was not in the local member list.",
+		Says:     "{member} received a request from a peer that was not in its member list.",
 		Remedy:   []Step{{Text: "Run `etcdctl member list` against each member and compare the results. A few of these warnings are normal while a member is starting or being added.", Docs: "op-guide/runtime-configuration/#add-a-new-member"}},
 	},
 	{
