@@ -37,7 +37,10 @@ func TestAConditionMustNameOnlyPropertiesThatTheWorldChecks(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			violated := "violated(" + row.property + ")"
-			const start = singleLeader + "propose 1 lock a\npropose 1 get a\nstabilize\n" // The built-in store needs a valid request.
+			start := singleLeader + "propose 1 lock a\nstabilize\n"
+			if row.world.Machine == nil { // The built-in store needs a valid request.
+				start = singleLeader + "propose 1 set a 1\nstabilize\n"
+			}
 			searched, last, earlier := &listener{T: t}, &listener{T: t}, &listener{T: t}
 			find.Never(searched, row.world, 1, "term > 1000 or not "+violated+" = 0")
 			find.NeverAgain(last, row.world, start+"expect "+violated+" > 0\n")
