@@ -97,7 +97,7 @@ func TestPhoneTabs(t *testing.T) {
 		for _, tab := range []string{"next", "inspector", "script", "why"} {
 			p.openTab(tab)
 			require.False(t, p.exists("error"), tab)
-			p.paste("glassraft 1\nnonsense\n")
+			p.paste("nonsense\n")
 			p.waitText("error", "nonsense")
 			require.True(t, p.visible(testID("error")), tab)
 		}
