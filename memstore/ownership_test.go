@@ -193,8 +193,9 @@ func TestApplySnapshotFillsInNothing(t *testing.T) {
 	require.True(t, proto.Equal(&raftpb.Snapshot{Data: []byte("state")}, snapshot), "%v", snapshot)
 }
 
+// This test runs alone. The garbage collector scans a preempted goroutine conservatively, so a stale word on another
+// test's stack could keep an entry alive.
 func TestDroppedEntriesAreNotKeptAlive(t *testing.T) {
-	t.Parallel()
 	for _, row := range []struct {
 		name string
 		do   func(store *memstore.Store) error // on a log of 1/1 to 1/64
@@ -209,7 +210,6 @@ func TestDroppedEntriesAreNotKeptAlive(t *testing.T) {
 		{"apply a snapshot", func(s *memstore.Store) error { return s.ApplySnapshot(snapshotOf(32, 1, 1)) }, [2]int{64, 64}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			t.Parallel()
 			store, entries := weaklyHeldLog(t, 64)
 			require.NoError(t, row.do(store))
 			runtime.GC()
