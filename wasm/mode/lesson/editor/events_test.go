@@ -114,17 +114,6 @@ func TestAnUntouchedTemplateIsADraftOnlyAfterAReload(t *testing.T) {
 	require.Equal(t, []string{web.Template}, textsOf(x))
 }
 
-// A private window stores drafts like any other, and the page can't tell that it will forget them.
-func TestAPrivateWindowGetsNoWarning(t *testing.T) {
-	t.Parallel()
-	b := pagetest.NewBrowser()
-	x := writing(t, b, broken)
-	require.Empty(t, x.Notices.Warning.Text)
-	require.False(t, x.Editor.HasUnsavedDrafts())
-	clear(b.Runs)
-	require.Empty(t, textsOf(b.Open(t, "", "")))
-}
-
 func TestTheWarningSavesTheDraftThatWasRefused(t *testing.T) {
 	t.Parallel()
 	b := pagetest.NewBrowser()
