@@ -54,7 +54,8 @@ func TestSlowSourceOpensAtTheLineBehindAStuckWrite(t *testing.T) {
 			for _, command := range []string{"run until leader != none", "run for 100ms", "partition 1", "propose 1 set x 1"} {
 				p.callText("do", command)
 			}
-			for !strings.Contains(p.text("stop-headline"), "x=1 is stuck") {
+			for presses := 0; !strings.Contains(p.text("stop-headline"), "x=1 is stuck"); presses++ {
+				require.Less(t, presses, 50, "no headline says that x=1 is stuck")
 				p.press("next")
 				p.waitUntilStill()
 			}
