@@ -113,7 +113,7 @@ var serverRows = []row{
 	{"3.6", DatabaseSize, "", "recovered v3 backend"},
 	{"3.4", DatabaseSize, "", "finished scheduled compaction"},
 	{"3.4", DatabaseSize, "", "defragmenting"},
-	{"3.4", Defragmented, "", "defragmented"},
+	{"3.4 until 3.5", Defragmented, "", "defragmented"},
 	{"3.5", Defragmented, "", "finished defragmenting directory"},
 }
 
