@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
 	"syscall"
 	"time"
 
@@ -63,25 +64,28 @@ func (m *member) awaitSync() {
 	}
 }
 
-// slowRequests sends requests that really are expensive: each sorts thousands of keys many times.
+// slowRequests sends requests that really are expensive: each sorts all keys 100 times. It adds keys until that is slow
+// on this machine. It can't add sorts instead, because etcd allows only 128 operations in a transaction.
 func slowRequests(c *cluster) *member {
 	m := c.runOne()
-	for batch := range 20 {
+	sorts := slices.Repeat([]object{{"request_range": object{
+		"key": []byte("many-"), "range_end": []byte("many."), "sort_target": "VALUE", "sort_order": "DESCEND", "limit": 1,
+	}}}, 100)
+	keys := 0
+	addKeys := func() {
 		var puts []object
-		for i := range 100 {
-			puts = append(puts, object{"request_put": put(fmt.Sprint("many-", batch, "-", i), storedValue)})
+		for range 100 {
+			keys++
+			puts = append(puts, object{"request_put": put(fmt.Sprint("many-", keys), storedValue)})
 		}
 		m.mustCall("kv/txn", object{"success": puts})
 	}
-	var sorts []object
 	await(c.t, "slow requests", func() bool {
 		before := m.count("apply request took too long")
 		m.mustCall("kv/txn", object{"success": sorts})
 		after := m.count("apply request took too long")
-		for i := 0; i < 30 && after == before; i++ {
-			sorts = append(sorts, object{"request_range": object{
-				"key": []byte("many-"), "range_end": []byte("many."), "sort_target": "VALUE", "sort_order": "DESCEND", "limit": 1,
-			}})
+		for i := 0; i < 5 && after == before; i++ {
+			addKeys()
 		}
 		return after >= 15 // A report takes up to ten slightly slow requests for harmless.
 	})
