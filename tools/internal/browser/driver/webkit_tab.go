@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp/kb"
@@ -207,16 +208,30 @@ func (tab *webkitTab) Keys(keys string, modifiers kb.Modifier) error {
 	return tab.perform(keyActions(keys, modifiers))
 }
 
-// Resize makes the window larger than the page by the space that the browser needs around it.
+// resizePatience is how long Resize waits for the page's new size before it tries again.
+const resizePatience = 10 * time.Second
+
+// Resize makes the window larger than the page by the space that the browser needs around it. That space can change
+// after it has been measured, when the bar of downloads appears, so Resize repeats until the page has the right size.
 func (tab *webkitTab) Resize(width, height int64, _ bool) error {
-	frame, err := tab.evaluateSize("outerWidth - innerWidth", "outerHeight - innerHeight")
-	if err != nil {
-		return err
+	for {
+		frame, err := tab.evaluateSize("outerWidth - innerWidth", "outerHeight - innerHeight")
+		if err != nil {
+			return err
+		}
+		if err := tab.post("/window/rect", map[string]int64{"width": width + frame.Width, "height": height + frame.Height}); err != nil {
+			return err
+		}
+		isResized, retryAt := false, time.Now().Add(resizePatience)
+		err = poll(tab.ctx, func() (bool, error) {
+			page, err := tab.evaluateSize("innerWidth", "innerHeight")
+			isResized = page == size{width, height}
+			return isResized || time.Now().After(retryAt), err
+		})
+		if isResized || err != nil {
+			return err
+		}
 	}
-	if err := tab.post("/window/rect", map[string]int64{"width": width + frame.Width, "height": height + frame.Height}); err != nil {
-		return err
-	}
-	return tab.waitUntil(fmt.Sprintf("innerWidth === %d && innerHeight === %d", width, height))
 }
 
 type size struct{ Width, Height int64 }
