@@ -15,7 +15,7 @@ concurrency:
 jobs:
   build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    timeout-minutes: 45
     permissions:
       contents: read
     steps:
@@ -25,6 +25,7 @@ jobs:
       - uses: actions/setup-go@v7
         with:
           go-version: "1.26"
+      - run: make test
       # GitHub Pages doesn't serve the .br files, so a higher brotli quality would gain nothing.
       - run: make build
       - uses: actions/upload-pages-artifact@v5
