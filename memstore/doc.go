@@ -10,23 +10,14 @@
 // and call Advance.
 //
 //	func save(disk *memstore.Store, rd raft.Ready) error {
-//		if !raft.IsEmptySnap(rd.Snapshot) {
-//			if err := disk.ApplySnapshot(rd.Snapshot); err != nil {
-//				return err
-//			}
+//		if err := disk.ApplySnapshot(rd.Snapshot); err != nil {
+//			return err
 //		}
 //		if err := disk.Append(rd.Entries); err != nil {
 //			return err
 //		}
-//		if raft.IsEmptyHardState(rd.HardState) {
-//			return nil
-//		}
 //		return disk.SetHardState(rd.HardState)
 //	}
-//
-// Keep both checks, because a Ready leaves these fields empty when they haven't changed. Saving an empty HardState
-// silently erases the term and the vote. Saving an empty snapshot fails if the store has a snapshot, and silently
-// erases the log and the membership if it doesn't.
 //
 // Call [Store.Compact] only after Advance, or raft may panic. For each MsgSnap that you send, call ReportSnapshot
 // once it has arrived or is lost. Otherwise a follower whose snapshot was lost may never catch up.
@@ -59,9 +50,11 @@
 //
 // # Differences from raft.MemoryStorage
 //
-// Store has the methods of raft.MemoryStorage with the same signatures and results, so it can take that type's place.
-// Its other methods describe the disk, copy it, and drop either end of its log, for tests of damaged disks. Also:
+// Store has the methods of raft.MemoryStorage with the same signatures, so it can take that type's place. Its other
+// methods describe the disk, copy it, and drop either end of its log, for tests of damaged disks. Also:
 //
+//   - The store ignores an empty HardState, and a snapshot with neither an index nor members. A Ready leaves these fields
+//     empty when they haven't changed, and saving them to a MemoryStorage can erase its vote or its log.
 //   - An index out of range, a gap in the log or a malformed entry returns an error instead of a panic, and changes
 //     nothing. The error is, or wraps, a sentinel of this package or of raft.
 //   - The store copies the slices and messages that it takes and returns, with two exceptions. Entries are passed as

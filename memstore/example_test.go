@@ -49,16 +49,11 @@ func bootstrap(voters []uint64, state []byte) (*memstore.Store, error) {
 
 // save writes everything in a Ready that must survive a restart.
 func save(disk *memstore.Store, rd raft.Ready) error {
-	if !raft.IsEmptySnap(rd.Snapshot) {
-		if err := disk.ApplySnapshot(rd.Snapshot); err != nil {
-			return err
-		}
+	if err := disk.ApplySnapshot(rd.Snapshot); err != nil {
+		return err
 	}
 	if err := disk.Append(rd.Entries); err != nil {
 		return err
-	}
-	if raft.IsEmptyHardState(rd.HardState) {
-		return nil
 	}
 	return disk.SetHardState(rd.HardState)
 }

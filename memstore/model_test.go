@@ -133,6 +133,10 @@ func (w *twins) setHardState(t *rapid.T) {
 		Vote:   new(rapid.Uint64Range(0, 3).Draw(t, "vote")),
 		Commit: new(rapid.Uint64Range(0, 9).Draw(t, "commit")),
 	}
+	if raft.IsEmptyHardState(hardState) {
+		require.NoError(t, w.ours.SetHardState(hardState)) // Only ours ignores it, so the twins must still agree.
+		return
+	}
 	w.do(t, func(s storage) (string, error) { return "", s.SetHardState(proto.CloneOf(hardState)) })
 }
 
@@ -145,6 +149,11 @@ func (w *twins) applySnapshot(t *rapid.T) {
 			Index:     new(rapid.Uint64Range(0, uint64(last.Index)+3).Draw(t, "index")),
 			Term:      new(rapid.Uint64Range(0, 5).Draw(t, "term")),
 		},
+	}
+	members := snapshot.GetMetadata().GetConfState()
+	if raft.IsEmptySnap(snapshot) && len(members.GetVoters())+len(members.GetLearners()) == 0 {
+		require.NoError(t, w.ours.ApplySnapshot(snapshot)) // Only ours ignores it, so the twins must still agree.
+		return
 	}
 	w.do(t, func(s storage) (string, error) { return "", s.ApplySnapshot(proto.CloneOf(snapshot)) })
 }

@@ -184,12 +184,22 @@ func TestApplySnapshotDropsEvenAValidSuffix(t *testing.T) {
 	require.Equal(t, memstore.Vote{Term: 6, Node: 2}, store.Vote(), "the HardState must not change")
 }
 
-func TestApplySnapshotTakesNilForEmpty(t *testing.T) {
+func TestAnEmptySnapshotIsIgnored(t *testing.T) {
 	t.Parallel()
-	store := storeAfter(t, logID(0, 0), 1, 1)
-	require.NoError(t, store.ApplySnapshot(nil))
-	requireLogState(t, store, logID(0, 0), logID(0, 0))
-	require.Empty(t, voters(t, store))
+	withoutSnapshot, withSnapshot := storeAfter(t, logID(0, 0), 1, 1), memstore.New(nil)
+	require.NoError(t, withSnapshot.ApplySnapshot(snapshotOf(4, 4, 1)))
+	for _, store := range []*memstore.Store{withoutSnapshot, withSnapshot} {
+		for _, empty := range []*raftpb.Snapshot{nil, {}, raftpb.EnsureSnapshot(nil)} {
+			requireUnchanged(t, store, func() { require.NoError(t, store.ApplySnapshot(empty)) })
+		}
+	}
+}
+
+func TestASnapshotWithOnlyMembersIsSaved(t *testing.T) {
+	t.Parallel()
+	store := memstore.New(nil)
+	require.NoError(t, store.ApplySnapshot(snapshotOf(0, 0, 7)))
+	require.Equal(t, []uint64{7}, voters(t, store))
 }
 
 func TestPurgeToWhatIsPurgedDoesNothing(t *testing.T) {
@@ -205,13 +215,15 @@ func TestPurgeBeyondTheLogToALowerTermThanItsLast(t *testing.T) {
 	requireLogState(t, store, logID(5, 7), logID(5, 7))
 }
 
-func TestSetHardStateNilForgetsIt(t *testing.T) {
+func TestAnEmptyHardStateKeepsTheVote(t *testing.T) {
 	t.Parallel()
 	store := memstore.New(nil)
-	require.NoError(t, store.SetHardState(&raftpb.HardState{Term: new(uint64(1)), Vote: new(uint64(1))}))
-	require.NoError(t, store.SetHardState(nil))
-	hardState, _, err := store.InitialState()
-	require.NoError(t, err)
-	require.Nil(t, hardState)
-	require.Zero(t, store.Vote())
+	require.NoError(t, store.SetHardState(&raftpb.HardState{Term: new(uint64(5)), Vote: new(uint64(2))}))
+	for _, empty := range []*raftpb.HardState{nil, {}, {Term: new(uint64(0))}} {
+		require.NoError(t, store.SetHardState(empty))
+		hardState, _, err := store.InitialState()
+		require.NoError(t, err)
+		require.EqualValues(t, 2, hardState.GetVote())
+		require.Equal(t, memstore.Vote{Term: 5, Node: 2}, store.Vote())
+	}
 }

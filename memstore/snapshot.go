@@ -71,18 +71,22 @@ func (s *Store) CreateSnapshot(index uint64, confState *raftpb.ConfState, data [
 
 // ApplySnapshot replaces the newest snapshot and empties the log, which continues after the
 // snapshot. It drops even entries that the snapshot doesn't cover. Here etcd/raft differs
-// from the Raft paper (§7, figure 13), which keeps them. The HardState doesn't change. A
-// nil snapshot counts as empty. It is a method of raft.MemoryStorage.
+// from the Raft paper (§7, figure 13), which keeps them. The HardState doesn't change. It is
+// a method of raft.MemoryStorage.
 //
-// It returns raft.ErrSnapOutOfDate, and changes nothing, if the snapshot is not
-// newer than the current one. If there is none yet, it accepts any snapshot,
-// even one without an index: a snapshot that contains only a configuration can
-// start a cluster that no node will join. An empty snapshot would erase the log and the
-// membership, so check a Ready with raft.IsEmptySnap first.
+// It ignores a snapshot that is nil or has neither an index nor members, which in a Ready
+// means that there is no snapshot. It returns raft.ErrSnapOutOfDate, and changes nothing, if
+// the snapshot is not newer than the current one. If there is none yet, it accepts members
+// without an index, which can start a cluster that no node will join.
 func (s *Store) ApplySnapshot(snapshot *raftpb.Snapshot) error {
 	// Clone first: EnsureSnapshot fills in missing fields.
 	snapshot = raftpb.EnsureSnapshot(proto.CloneOf(snapshot))
 	metadata := snapshot.GetMetadata()
+	members := metadata.GetConfState()
+	hasMembers := len(members.GetVoters())+len(members.GetVotersOutgoing())+len(members.GetLearners())+len(members.GetLearnersNext()) > 0
+	if metadata.GetIndex() == 0 && !hasMembers {
+		return nil
+	}
 
 	s.mu.Lock()
 	defer s.mu.Unlock()

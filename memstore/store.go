@@ -35,11 +35,10 @@ var (
 type Store struct {
 	mu sync.Mutex
 
-	// hardState is the last saved HardState; it is valid only if hasHardState is true. It
+	// hardState is the last saved HardState; it is zero if there is none. It
 	// holds plain values because nodes save one with almost every entry, and copying values
 	// takes a fifth of the time of cloning a protobuf message.
-	hardState    hardState
-	hasHardState bool
+	hardState hardState
 	// snapshot and its metadata are never nil. Its index is 0 until there is a
 	// snapshot. The message is never modified in place.
 	snapshot *raftpb.Snapshot
@@ -95,13 +94,12 @@ func (s *Store) Clone() *Store {
 	defer s.mu.Unlock()
 	s.shared = len(s.entries)
 	clone := &Store{
-		hardState:    s.hardState,
-		hasHardState: s.hasHardState,
-		snapshot:     s.snapshot,
-		purged:       s.purged,
-		entries:      slices.Clip(s.entries),
-		shared:       s.shared,
-		lineage:      s.lineage,
+		hardState: s.hardState,
+		snapshot:  s.snapshot,
+		purged:    s.purged,
+		entries:   slices.Clip(s.entries),
+		shared:    s.shared,
+		lineage:   s.lineage,
 	}
 	clone.publishBounds()
 	return clone
@@ -114,19 +112,21 @@ func (s *Store) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	confState := raftpb.EnsureConfState(proto.CloneOf(s.snapshot.GetMetadata().GetConfState()))
-	if !s.hasHardState {
+	if s.hardState == (hardState{}) {
 		return nil, confState, nil
 	}
 	h := s.hardState
 	return &raftpb.HardState{Term: &h.term, Vote: &h.vote, Commit: &h.commit}, confState, nil
 }
 
-// SetHardState saves the term, vote and commit index; an empty or nil HardState erases them, so
-// check a Ready with raft.IsEmptyHardState first. The error is always nil. It is a method of raft.MemoryStorage.
+// SetHardState saves the term, vote and commit index. It ignores an empty or nil HardState,
+// which in a Ready means that nothing has changed. The error is always nil. It is a method of raft.MemoryStorage.
 func (s *Store) SetHardState(h *raftpb.HardState) error {
+	if raft.IsEmptyHardState(h) {
+		return nil
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.hasHardState = h != nil
 	s.hardState = hardState{term: h.GetTerm(), vote: h.GetVote(), commit: h.GetCommit()}
 	return nil
 }

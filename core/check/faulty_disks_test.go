@@ -53,7 +53,8 @@ func TestADiskThatForgetsItsVoteElectsTwoLeaders(t *testing.T) {
 	b.Elect(1)
 	clear(b.Cut)
 	b.Do(core.Crash{Node: 2})
-	require.NoError(t, b.Node(2).Disk().SetHardState(nil))
+	// The disk would ignore an empty HardState, so give it a vote in term 0.
+	require.NoError(t, b.Node(2).Disk().SetHardState(core.HardState{Vote: core.Vote{Node: 2}}.Raft()))
 	require.NoError(t, b.Node(2).Disk().TruncateFrom(1))
 	require.Empty(t, b.checker.Violations())
 	b.Do(core.Restart{Node: 2})
