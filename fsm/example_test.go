@@ -63,8 +63,8 @@ func ExampleKV() {
 	// glassraft kv version 1
 	// applied 8
 	// set x 50
-	// session alice 1 ok
-	// crc32 2bc76182
+	// session alice 1:7e5bf94704a4efa1 ok
+	// crc32 aaa84783
 }
 
 // A custom machine gets exactly-once semantics by passing its requests to Sessions.Once.

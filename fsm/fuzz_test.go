@@ -59,6 +59,7 @@ func FuzzRestore(f *testing.F) {
 	const head = "glassraft kv version 1\napplied 8\n"
 	for _, lines := range []string{
 		"", head, head + "set x 5\n", head + "set \"\" \"a b\"\nset x 5\nsession a 1 ok\nsession b 2 differs: 5\n",
+		head + "session a 1:00000000000000ff ok\n",
 		head + "session a 1 error: \"\\n\"\n", head + "set y 5\nset x 5\n", "glassraft kv version 2\n",
 		head + "set x \U0001fae9\nsession a 1 error: \U0001fae9\n", head + `set x "\U0001fae9"` + "\n",
 	} {

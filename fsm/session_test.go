@@ -28,7 +28,8 @@ func TestSessionAdvancesOnlyWithARequestThatIsValid(t *testing.T) {
 		{"@alice/1  ", "error: command: empty: legal is one line such as set x 5"},
 		{"@alice/1 set x 5", "ok"},
 		{"@alice/2 get", `error: column 4: command "get" ends too early: legal is get KEY`},
-		{"@alice/2 get x", `error: column 4: command "get" ends too early: legal is get KEY`},
+		{"@alice/2 get", `error: column 4: command "get" ends too early: legal is get KEY`},
+		{"@alice/2 get x", `error: sequence 2 of client "alice" was used for a different command: take a new session name`},
 	} {
 		response, err := kv.Apply(uint64(i+1), []byte(row.request))
 		require.NoError(t, err)
@@ -46,14 +47,45 @@ func TestOnceAppliesTheSameRequestOnce(t *testing.T) {
 	require.Equal(t, 1, machine.calls)
 }
 
-func TestOnceAnswersARepetitionWhateverItsCommand(t *testing.T) {
+func TestOnceRefusesADifferentCommandUnderAUsedSequence(t *testing.T) {
 	t.Parallel()
-	var sessions fsm.Sessions
+	var sessions, restored fsm.Sessions
 	var machine echo
 	first := sessions.Once(fsm.Request{Client: "a", Sequence: 1, Command: "one"}, machine.apply)
-	again := sessions.Once(fsm.Request{Client: "a", Sequence: 1, Command: "two"}, machine.apply)
-	require.Equal(t, first, again)
+	text, err := sessions.MarshalText()
+	require.NoError(t, err)
+	require.NoError(t, restored.UnmarshalText(text))
+	for _, s := range []fsm.Sessions{sessions, restored} {
+		require.Equal(t, fsm.Response{
+			Status: fsm.StatusError, Value: `sequence 1 of client "a" was used for a different command: take a new session name`,
+		}, s.Once(fsm.Request{Client: "a", Sequence: 1, Command: "two"}, machine.apply))
+		require.Equal(t, first, s.Once(fsm.Request{Client: "a", Sequence: 1, Command: "one"}, machine.apply))
+	}
 	require.Equal(t, 1, machine.calls)
+}
+
+func TestKVComparesCommandsAndNotTheirSpelling(t *testing.T) {
+	t.Parallel()
+	kv := fsm.NewKV()
+	apply(t, kv, "@a/1 set xy z")
+	require.Equal(t, fsm.StatusOK, apply(t, kv, `@a/1 set  "xy" z`).Status)
+	for _, other := range []string{"set x yz", "set xy y", "append xy z", "cas xy z z", "nop"} {
+		require.Contains(t, apply(t, kv, "@a/1 "+other).Value, "take a new session name", other)
+	}
+	require.Equal(t, 1, kv.Len())
+}
+
+func TestASessionWithoutAHashTakesAnyCommandForARetry(t *testing.T) {
+	t.Parallel()
+	release15 := withChecksum("glassraft kv version 1\napplied 1\nset x 1\nsession a 1 ok\n")
+	kv := fsm.NewKV()
+	require.NoError(t, kv.Restore([]byte(release15)))
+	require.Equal(t, release15, snapshot(t, kv))
+	require.Equal(t, fsm.StatusOK, apply(t, kv, "@a/1 set y 2").Status)
+	require.Equal(t, 1, kv.Len())
+
+	apply(t, kv, "@a/2 set x 2")
+	require.Equal(t, fsm.StatusError, apply(t, kv, "@a/2 set y 2").Status)
 }
 
 func TestOnceRefusesAStaleSequence(t *testing.T) {
@@ -171,10 +203,11 @@ func TestSessionsRefuseForeignText(t *testing.T) {
 	)
 	for name, row := range map[string]struct{ text, want string }{
 		"cut off":          {"session a 1 ok", "last line: no line end: the sessions are cut off"},
-		"another line":     {"set x 5\n", `line 1: unexpected "set x 5": legal is session CLIENT SEQUENCE RESPONSE`},
-		"empty line":       {"session a 1 ok\n\n", `line 2: unexpected "": legal is session CLIENT SEQUENCE RESPONSE`},
+		"another line":     {"set x 5\n", `line 1: unexpected "set x 5": legal is session CLIENT SEQUENCE:HASH RESPONSE`},
+		"empty line":       {"session a 1 ok\n\n", `line 2: unexpected "": legal is session CLIENT SEQUENCE:HASH RESPONSE`},
 		"bad client":       {"session a.b 1 ok\n", `line 1: client "a.b": legal are 1 to 32 letters, digits, - and _`},
 		"bad sequence":     {"session a 0 ok\n", `line 1: sequence "0"` + sequences},
+		"bad hash":         {"session a 1:xyz ok\n", `line 1: "session a 1:xyz ok" is not written as "session a 1 ok"`},
 		"no response":      {"session a 1 \n", `line 1: response "": legal is one word, or a phrase such as ok`},
 		"two words":        {"session a 1 yes no\n", `line 1: response "yes no": legal is one word, or a phrase such as ok`},
 		"bad word":         {"session a 1 ye's\n", `line 1: column 3: quote in word "ye's"` + wholly},

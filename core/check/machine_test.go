@@ -125,6 +125,13 @@ func TestExactlyOnceAcrossMachines(t *testing.T) {
 			check.ExactlyOnce, 3, []core.NodeID{1},
 			`S1 answers entry 2 (term 1), which is the stale @a/1, with "5", though entry 1 (term 1) was @a/2.`,
 		},
+		{
+			"a retry refused",
+			[]core.Effects{{answered(1, entry(1, 1, "@a/1 get x"), five)}, {answered(1, entry(1, 2, "@a/1 get x"), fsm.Response{Status: fsm.StatusError, Value: "no"})}},
+			check.ExactlyOnce, 3, []core.NodeID{1},
+			`S1 answers entry 2 (term 1), which is @a/1 again, with "error: no"; as entry 1 (term 1) it was answered with "5".`,
+		},
+		{name: "a reused number refused", events: []core.Effects{{answered(1, entry(1, 1, "@a/1 get x"), five), answered(1, entry(1, 2, "@a/1 get y"), stale)}}},
 		{name: "one answer by two", events: []core.Effects{{answered(1, entry(1, 1, "@a/1 get x"), five)}, {answered(2, entry(1, 1, "@a/1 get x"), five)}}},
 		{name: "one answer to one request twice", events: []core.Effects{{answered(1, entry(1, 1, "@a/1 get x"), five), answered(1, entry(1, 2, "@a/1 get x"), five)}}},
 		{name: "a stale request refused", events: []core.Effects{{answered(1, entry(1, 1, "@a/2 get x"), five), answered(1, entry(1, 2, "@a/1 get x"), stale)}}},

@@ -118,6 +118,14 @@ func TestAMachineWithSessionsInJSONIsNotAccused(t *testing.T) {
 	find.Never(t, w, 5, failure)
 }
 
+func TestAMachineThatRefusesAReusedSequenceNumberIsNotAccused(t *testing.T) {
+	t.Parallel()
+	w := tallyWorld(func(tallyState, *tallyState) error { return nil })
+	w.Retries = true
+	find.NeverAgain(t, w, "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\n"+
+		"propose 1 @u/1 a\npropose 1 @u/1 b\npropose 1 @u/1 a\nstabilize\nexpect "+failure)
+}
+
 // catchUp is a script in which S3 gets the last of three requests by a snapshot.
 const catchUp = `glassraft 1
 add-nodes 3 voters=(1,2,3)

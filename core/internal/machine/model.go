@@ -60,6 +60,8 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 		case isRetry && !spec.Retries: // The machine may not support sessions, so it may execute the request again.
 			j.ended = true
 			return finding{}
+		case isRetry && request.text != first.text && request.response.Status == fsm.StatusError:
+			return finding{} // The machine has rejected a different command under a used sequence number.
 		case isRetry && !isStale && request.response != first.response:
 			before, now := answer{response: first.response}, answer{response: request.response}
 			return newFinding(FaultRetry, answerChanged, "%q is answered with %v at index %d, and with %v at index %d.",
