@@ -19,9 +19,9 @@
 // [fsm.Sessions.Once]. ParseRequest accepts only text. For binary commands, encode the client name and the sequence
 // number in your own format, decode the request yourself in Apply, and pass an [fsm.Request] to Once.
 //
-// Check the response too. If the state machine rejects a request, the error is nil and the status is [fsm.StatusError].
-// This happens if a client's name is longer than [fsm.ClientBytesMax] (a UUID is too long). It also happens to every
-// new client once 4,096 clients have a session, because sessions never expire.
+// If the state machine rejects a request with [fsm.StatusError], Write returns that response and ErrRefused. This
+// happens if a client's name is longer than [fsm.ClientBytesMax] (a UUID is too long), if a client reuses a sequence
+// number, and to every new client once 4,096 clients have a session, because sessions never expire.
 //
 // # Maintenance and backups
 //
@@ -34,8 +34,8 @@
 // meanwhile. Call it in a loop: the node has caught up when a call succeeds almost immediately.
 //
 // To make a backup, call the state machine's Snapshot inside View, preferably on a follower. The backup may lack writes
-// acknowledged after View was called. To restore it, start a new cluster on a Transport that the old nodes can't reach.
-// On every initial member, Config.Machine must return a state machine restored from that backup:
+// acknowledged after View was called. To restore it, start a new cluster of one node, on a Transport that the old nodes
+// can't reach. Its Config.Machine must return a state machine restored from the backup:
 //
 //	Machine: func() fsm.StateMachine {
 //		m := fsm.NewKV()
@@ -45,16 +45,15 @@
 //		return m
 //	}
 //
-// The backup includes client sessions, so clients must continue from their last sequence number or use new names.
-// Nodes that join later don't need the backup. example_backup_test.go shows a complete backup and restore.
-// If the initial members use different backups, their data will differ, and acknowledged writes may be lost. A node
-// stops with an error if it notices the mismatch, but you can't rely on it noticing.
+// Then start the other nodes without Peers, and add them with AddVoter. They get the state from the first node.
+// example_backup_test.go shows a complete backup and restore. The backup includes client sessions, so clients must
+// continue from their last sequence number or use new names.
 //
 // # Replacing a member
 //
 // Remove the old member, and start a node with a new ID and no Peers. Add it with AddLearner, wait until a View
 // succeeds on it, and promote it with AddVoter. Never reuse an ID: a voter that has forgotten its log can lose
-// acknowledged writes.
+// acknowledged writes. You must also replace a member that has received a damaged snapshot, because it can't restart.
 //
 // Keep a removed node running until Members shows the change on all the other nodes. Nodes that haven't applied the
 // change still count it as a voter, and may need its vote to elect a leader.

@@ -17,14 +17,19 @@ import (
 func ExampleNode_View() {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
+	// Only the first node gets the machine. The others join, and receive its snapshot.
 	startCluster := func(machine func() fsm.StateMachine) (nodes []*live.Node) {
-		peers, network := []core.NodeID{1, 2, 3}, &live.Network{}
-		for _, id := range peers {
-			node, err := live.Start(live.Config{ID: id, Peers: peers, Transport: network, Machine: machine})
+		network := &live.Network{}
+		for _, config := range []live.Config{{ID: 1, Peers: []core.NodeID{1}, Machine: machine}, {ID: 2}, {ID: 3}} {
+			config.Transport = network
+			node, err := live.Start(config)
 			if err != nil {
 				log.Fatal(err)
 			}
 			nodes = append(nodes, node)
+			for i := 0; nodes[i%len(nodes)].AddVoter(ctx, config.ID) != nil && ctx.Err() == nil; i++ {
+				time.Sleep(10 * time.Millisecond) // Another node may have become the leader.
+			}
 		}
 		return nodes
 	}

@@ -9,7 +9,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/live"
-	"glassraft/fsm"
 )
 
 func Example() {
@@ -42,9 +41,9 @@ func Example_threeNodes() {
 	write := func(request string) (leader *live.Node) {
 		for ; ctx.Err() == nil; time.Sleep(10 * time.Millisecond) {
 			for _, node := range nodes {
-				answer, err := node.Write(ctx, request)
-				if errors.Is(err, live.ErrRefused) || answer.Status == fsm.StatusError {
-					log.Fatal(answer, err) // A retry would not help.
+				_, err := node.Write(ctx, request)
+				if errors.Is(err, live.ErrRefused) {
+					log.Fatal(err) // A retry would not help.
 				}
 				if err == nil {
 					return node

@@ -1,9 +1,6 @@
 package live
 
 import (
-	"fmt"
-	"log/slog"
-	"strings"
 	"testing"
 	"time"
 
@@ -14,24 +11,30 @@ import (
 	"glassraft/fsm"
 )
 
-func TestFoundersStartFromABackup(t *testing.T) {
+func TestOnlyAClusterOfOneStartsFromABackup(t *testing.T) {
 	simulate(t, func(t *testing.T, w *faulty) {
-		backup := func() fsm.StateMachine {
-			m := fsm.NewKV()
-			_, err := m.Apply(50, []byte("set x a"))
-			require.NoError(t, err)
-			return m
+		backup := func(value string) func() fsm.StateMachine {
+			return func() fsm.StateMachine {
+				m := fsm.NewKV()
+				_, err := m.Apply(50, []byte("set x "+value))
+				require.NoError(t, err)
+				return m
+			}
 		}
-		alone := start(t, Config{ID: 1, Peers: ids{1}, Machine: backup})
-		write(t, alone, "append x b")
+		_, err := Start(Config{ID: 1, Peers: ids{1, 2, 3}, Transport: w, Machine: backup("a")})
+		require.ErrorIs(t, err, core.ErrConfig)
+		require.ErrorContains(t, err, "start a cluster of one from the backup")
 
-		l, f := roles(t, founders(t, Config{Peers: ids{1, 2, 3}, Transport: w, Machine: backup}))
+		l := start(t, Config{ID: 1, Peers: ids{1}, Transport: w, Machine: backup("a")})
 		write(t, l, "append x b")
-		require.NoError(t, f.Stop())
-		require.NoError(t, f.Restart())
-		joiner := start(t, Config{ID: 4, Transport: w})
-		require.NoError(t, l.AddLearner(t.Context(), 4))
-		for _, n := range []*Node{alone, l, f, joiner} {
+		joiners := []*Node{start(t, Config{ID: 2, Transport: w}), start(t, Config{ID: 3, Transport: w, Machine: backup("other")})}
+		for _, n := range joiners {
+			require.NoError(t, l.AddVoter(t.Context(), n.config.ID))
+			require.Equal(t, "ab", read(t, n, "x"))
+		}
+		for _, n := range append(joiners, l) {
+			require.NoError(t, n.Stop())
+			require.NoError(t, n.Restart())
 			require.Equal(t, "ab", read(t, n, "x"))
 		}
 	})
@@ -102,33 +105,43 @@ func TestAMachineCannotDamageTheLogOrASnapshotInFlight(t *testing.T) {
 	})
 }
 
-func TestFoundersWithDifferentBackupsGetAClearError(t *testing.T) {
+func TestARejectedWriteReturnsItsResponseAndErrRefused(t *testing.T) {
 	simulate(t, func(t *testing.T, w *faulty) {
-		backup := func() fsm.StateMachine {
-			m := fsm.NewKV()
-			_, _ = m.Apply(100, []byte("set x saved"))
-			return m
+		n := cluster(t, w, 1)[0]
+		write(t, n, "@a/1 set x 1")
+		for _, request := range []string{"@123e4567-e89b-12d3-a456-426614174000/1 set x 5", "@a/1 set x 5", "sett x 5"} {
+			response, err := n.Write(t.Context(), request)
+			require.Equal(t, fsm.StatusError, response.Status)
+			require.ErrorIs(t, err, ErrRefused)
+			require.ErrorContains(t, err, response.Value)
 		}
-		empty := start(t, Config{ID: 3, Peers: ids{1, 2, 3}, Transport: w})
-		for _, id := range (ids{1, 2}) { // Their long timeout lets S3 ask first.
-			n := start(t, Config{ID: id, Peers: ids{1, 2, 3}, Transport: w, Machine: backup, ElectionTimeout: time.Second})
-			_, _, err := n.Read(within(t, 10*time.Second), "x")
-			require.ErrorIs(t, err, ErrStopped)
-			require.ErrorContains(t, n.Status().Failure, fmt.Sprintf("founders have different backups: %v's backup ends at index 100, but S3's log ends at 1", id))
-		}
-		require.Error(t, catchUp(within(t, time.Second), empty), "nobody serves the wrong data")
+		response, err := n.Write(t.Context(), "cas x 2 3")
+		require.NoError(t, err)
+		require.Equal(t, fsm.StatusDiffers, response.Status)
 	})
 }
 
-func TestAStoppingNodeDoesNotBlameTheBackups(t *testing.T) {
-	simulate(t, func(t *testing.T, _ *faulty) {
-		var log strings.Builder
-		n := start(t, Config{ID: 1, Peers: ids{1}, Logger: slog.New(slog.NewTextHandler(&log, nil))})
-		write(t, n, "set x 1")
-		defer inParallel(1, func() { _ = n.View(t.Context(), func(fsm.StateMachine) { time.Sleep(50 * ms) }) })()
-		time.Sleep(20 * ms)
-		require.True(t, n.receive(&raftpb.Message{Type: raftpb.MsgPreVote.Enum(), To: new(uint64(1)), From: new(uint64(2))}))
-		require.NoError(t, n.Stop())
-		require.NotContains(t, log.String(), "backups")
+func TestAMemberWithADamagedSnapshotSaysHowToReplaceIt(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		l, _ := roles(t, cluster(t, w, 1, 2, 3))
+		write(t, l, "set x 1")
+		w.drop(func(m *raftpb.Message) bool {
+			if m.GetType() == raftpb.MsgSnap && m.GetTo() == 4 {
+				m.Snapshot.Data[0] ^= 1
+			}
+			return false
+		})
+		damaged := start(t, Config{ID: 4, Transport: w})
+		require.NoError(t, l.AddVoter(t.Context(), 4))
+		time.Sleep(time.Second)
+		for _, err := range []error{damaged.Status().Failure, damaged.Restart()} {
+			require.ErrorAs(t, err, new(*core.MachineFailure))
+			require.ErrorContains(t, err, "remove this member, and add a node with a new ID")
+		}
+
+		require.NoError(t, l.Remove(t.Context(), 4))
+		replacement := start(t, Config{ID: 5, Transport: w})
+		require.NoError(t, l.AddVoter(t.Context(), 5))
+		require.Equal(t, "1", read(t, replacement, "x"))
 	})
 }

@@ -75,6 +75,87 @@ func TestAReadThatWaitsAtTheLastVoterIsRepeated(t *testing.T) {
 	})
 }
 
+func TestAVoterThatDoesNotAnswerRemainsALearner(t *testing.T) {
+	for name, prepare := range map[string]func(t *testing.T, w *faulty) *Node{
+		"not running": func(t *testing.T, w *faulty) *Node { return cluster(t, w, 1)[0] },
+		"a learner already": func(t *testing.T, w *faulty) *Node {
+			l := cluster(t, w, 1)[0]
+			require.NoError(t, l.AddLearner(t.Context(), 9))
+			return l
+		},
+		"its snapshots are lost": func(t *testing.T, w *faulty) *Node {
+			w.drop(func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgSnap })
+			start(t, Config{ID: 9, Transport: w})
+			return cluster(t, w, 1)[0]
+		},
+		"another voter is down": func(t *testing.T, w *faulty) *Node {
+			l, f := roles(t, cluster(t, w, 1, 2, 3))
+			require.NoError(t, f.Stop())
+			time.Sleep(time.Second)
+			return l
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			simulate(t, func(t *testing.T, w *faulty) {
+				l := prepare(t, w)
+				err := l.AddVoter(within(t, time.Second), 9)
+				require.ErrorIs(t, err, ErrInDoubt)
+				require.ErrorIs(t, err, context.DeadlineExceeded)
+				require.ErrorContains(t, err, "S9 may remain a learner")
+				require.Equal(t, ids{9}, l.Members().Learners)
+				write(t, l, "set x 1")
+				require.NoError(t, l.Remove(t.Context(), 9))
+			})
+		})
+	}
+}
+
+func TestAVoterIsPromotedOnceItAnswers(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		l, added := cluster(t, w, 1)[0], make(chan error)
+		go func() { added <- l.AddVoter(t.Context(), 2) }()
+		time.Sleep(time.Second)
+		write(t, l, "set x 1")
+		joiner := start(t, Config{ID: 2, Transport: w})
+		require.NoError(t, <-added)
+		require.Equal(t, ids{1, 2}, l.Members().Voters)
+		require.Equal(t, "1", read(t, joiner, "x"))
+
+		require.NoError(t, l.AddVoter(t.Context(), 3), "two of three voters are active")
+		require.Equal(t, ids{1, 2, 3}, l.Members().Voters)
+	})
+}
+
+func TestRemovingALearnerEndsTheWaitForIt(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		l := cluster(t, w, 1)[0]
+		require.ErrorIs(t, l.AddVoter(t.Context(), 0), ErrRefused)
+		time.AfterFunc(time.Second, func() { _ = l.Remove(t.Context(), 2) })
+		require.ErrorContains(t, l.AddVoter(t.Context(), 2), "S2 was removed before it answered")
+		require.Empty(t, l.Members().Learners)
+	})
+}
+
+func TestARemovalThatLeavesNoActiveMajorityCanBeRetried(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		nodes := cluster(t, w, 1, 2, 3)
+		l, down := roles(t, nodes)
+		healthy := nodes[down.config.ID%3]
+		require.NoError(t, down.Stop())
+		time.Sleep(time.Second)
+		for _, n := range []*Node{healthy, l} {
+			err := l.Remove(t.Context(), n.config.ID)
+			require.ErrorContains(t, err, fmt.Sprintf("no active majority: the leader hasn't heard from [%v]", down.config.ID))
+			require.NotErrorIs(t, err, ErrRefused)
+			require.NotErrorIs(t, err, ErrInDoubt)
+		}
+		write(t, l, "set x 1")
+		require.NoError(t, down.Restart())
+		time.Sleep(time.Second)
+		require.NoError(t, l.Remove(t.Context(), healthy.config.ID))
+	})
+}
+
 func TestAVoterIsNotDemoted(t *testing.T) {
 	simulate(t, func(t *testing.T, w *faulty) {
 		l, f := roles(t, cluster(t, w, 1, 2, 3))

@@ -10,12 +10,17 @@ import (
 )
 
 // Write replicates a request of 1 byte to 64 KiB, and returns the state machine's response. It must be called on the
-// leader. If the state machine rejects the request, the error is nil and the response has fsm.StatusError.
+// leader. If the state machine rejects the request, Write returns the response, which has fsm.StatusError, together
+// with ErrRefused.
 func (n *Node) Write(ctx context.Context, request string) (fsm.Response, error) {
 	if err := checkSize("request", request); err != nil {
 		return fsm.Response{}, err
 	}
-	return n.submit(call{ctx: ctx, text: request})
+	response, err := n.submit(call{ctx: ctx, text: request})
+	if response.Status == fsm.StatusError {
+		return response, refused("%s", response.Value)
+	}
+	return response, err
 }
 
 func checkSize(what, text string) error {

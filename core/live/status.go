@@ -55,15 +55,11 @@ func (l *loop) peers() map[core.NodeID]Progress {
 	peers := map[core.NodeID]Progress{}
 	for id, p := range l.core.Progress() {
 		if id != l.config.ID {
-			peers[id] = Progress{Match: core.Index(p.Match), Active: l.hasHeard(id, l.now-ticksPerTimeout)}
+			at, wasHeard := l.heardAt[id]
+			peers[id] = Progress{Match: core.Index(p.Match), Active: wasHeard && at >= l.now-ticksPerTimeout}
 		}
 	}
 	return peers
-}
-
-func (l *loop) hasHeard(peer core.NodeID, since ticks) bool {
-	at, wasHeard := l.heardAt[peer]
-	return wasHeard && at >= since
 }
 
 // failure returns the error that stopped the loop, or nil if it is running or was stopped by Stop.

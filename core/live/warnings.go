@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"go.etcd.io/raft/v3/raftpb"
-
 	"glassraft/core"
 )
 
@@ -63,43 +61,5 @@ func (l *loop) warnIfLeaderless() {
 	isOverdue := !hasLeader && l.now-l.leaderChangedAt > leaderlessMax
 	if voters := l.core.Membership().Voters; isOverdue && slices.Contains(voters, l.config.ID) {
 		l.warn(warning{level: slog.LevelWarn, message: "no leader: a majority of the voters may be down or cut off, or this node was removed"}, "voters", voters)
-	}
-}
-
-// watchedChange is a recently proposed membership change. The leader logs a warning unless a majority of the voters in
-// the resulting configuration responds within an election timeout.
-type watchedChange struct {
-	member core.NodeID
-	voters []core.NodeID // after the change
-	at     ticks
-}
-
-// watchChange starts watching a membership change. Unless the change adds a voter, it warns immediately if the leader
-// already knows that too few of the remaining voters are responding. In any case, checkWatchedChange checks after an
-// election timeout.
-func (l *loop) watchChange(c *change) {
-	voters := slices.DeleteFunc(slices.Clone(l.core.Membership().Voters), func(id core.NodeID) bool { return id == c.id })
-	addsVoter := c.kind == raftpb.ConfChangeAddNode
-	if addsVoter {
-		voters = append(voters, c.id)
-	}
-	l.watched = &watchedChange{member: c.id, voters: voters, at: l.now}
-	if since := l.now - ticksPerTimeout; since > l.leaderChangedAt && !addsVoter {
-		l.warnUnlessMajorityAnswered(since)
-	}
-}
-
-func (l *loop) checkWatchedChange() {
-	if l.watched != nil && l.now > l.watched.at+ticksPerTimeout {
-		l.warnUnlessMajorityAnswered(l.watched.at)
-		l.watched = nil
-	}
-}
-
-func (l *loop) warnUnlessMajorityAnswered(since ticks) {
-	c := l.watched
-	silent := slices.DeleteFunc(slices.Clone(c.voters), func(id core.NodeID) bool { return id == l.config.ID || l.hasHeard(id, since) })
-	if 2*len(silent) >= len(c.voters) {
-		l.warn(warning{slog.LevelWarn, "the change leaves no active majority", c.member}, "voters", c.voters, "silent", silent)
 	}
 }

@@ -67,37 +67,18 @@ func TestLostSnapshotsAreLoggedAndSlowDown(t *testing.T) {
 	})
 }
 
-func TestRemovingTheWrongVoterIsLogged(t *testing.T) {
+func TestLosingTheMajorityIsLogged(t *testing.T) {
 	simulate(t, func(t *testing.T, w *faulty) {
 		var log journal
-		nodes := founders(t, Config{Peers: ids{1, 2, 3}, Transport: w, Logger: log.logger()})
-		l, dead := roles(t, nodes)
-		healthy := nodes[dead.config.ID%3]
-		require.NoError(t, dead.Stop())
-		time.Sleep(time.Second)
-		require.NoError(t, l.Remove(t.Context(), healthy.config.ID))
-		require.Equal(t, 1, log.count("leaves no active majority"))
-		require.NoError(t, healthy.Stop())
+		nodes := founders(t, Config{Peers: ids{1, 2}, Transport: w, Logger: log.logger()})
+		_, follower := roles(t, nodes)
+		require.NoError(t, follower.Stop())
 		time.Sleep(500 * time.Millisecond)
 		require.Equal(t, 1, log.count("quorum is not active"))
 		require.Zero(t, log.count("no leader"), "an election may still succeed")
 		time.Sleep(10 * time.Second)
 		require.Equal(t, 1, log.count("no leader: a majority"))
-		require.Equal(t, 3, log.count("level=WARN"))
-	})
-}
-
-func TestANewVoterHasATimeoutToAnswer(t *testing.T) {
-	simulate(t, func(t *testing.T, _ *faulty) {
-		for warnings, added := range (ids{2, 9}) {
-			var log journal
-			w := &faulty{}
-			l := start(t, Config{ID: 1, Peers: ids{1}, Transport: w, Logger: log.logger()})
-			start(t, Config{ID: 2, Transport: w})
-			require.NoError(t, l.AddVoter(t.Context(), added))
-			time.Sleep(time.Second)
-			require.Equal(t, warnings, log.count("leaves no active majority"))
-		}
+		require.Equal(t, 2, log.count("level=WARN"))
 	})
 }
 
