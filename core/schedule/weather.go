@@ -291,3 +291,10 @@ func (w Weather) crashEvent(n *core.Node, how core.CrashKind, t core.Time) core.
 	}
 	return core.Crash{Node: n.ID(), How: how, Keep: keep}
 }
+
+// HasRandomFaults reports whether rough or cruel weather is at work in a cluster. Only events are saved, so it recognises
+// such weather by the link settings that it prescribes.
+func HasRandomFaults(c *core.Cluster) bool {
+	link, base := c.UsualLink(), c.Config().Link
+	return link != base && (link == Weather{Hostility: Rough}.linkSettings(base) || link == Weather{Hostility: Cruel}.linkSettings(base))
+}
