@@ -31,7 +31,7 @@ func labels(l view.Log) []string {
 func TestFrameOfNothing(t *testing.T) {
 	t.Parallel()
 	f := newStage(t, instant()).frame()
-	require.Equal(t, &view.Frame{Nodes: []view.Node{}, Messages: []view.Message{}}, f)
+	require.EqualExportedValues(t, &view.Frame{Nodes: []view.Node{}, Messages: []view.Message{}}, f)
 	_, ok := f.Leader()
 	require.False(t, ok)
 	_, ok = f.Node(0)
