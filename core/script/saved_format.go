@@ -104,8 +104,8 @@ func unpack(saved []byte) (string, error) {
 		return "", fmt.Errorf("%w: it does not begin with %q", ErrDamaged, saveMagic)
 	}
 	version, rest, _ := strings.Cut(rest, " ")
-	if version != "1" && version != saveVersion {
-		return "", fmt.Errorf("the saved run has version %q, but this program only reads versions 1 and %s", version, saveVersion)
+	if version != "1" && version != saveVersion && version != whatIfVersion {
+		return "", fmt.Errorf("the saved run has version %q, but this program only reads versions 1 to %s", version, whatIfVersion)
 	}
 	sum, size, _ := strings.Cut(rest, " ")
 	sum, hasSum := strings.CutPrefix(sum, "crc32=")

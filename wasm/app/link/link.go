@@ -2,6 +2,7 @@ package link
 
 import (
 	"encoding/base64"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -10,14 +11,15 @@ import (
 )
 
 const (
-	runPrefix       = "run"
-	runVersion      = "2"
-	firstRunVersion = "1" // Such links can still be opened: see docs/formats.md
+	runPrefix = "run"
 	// readLengthMax is the longest fragment that is parsed. Links are untrusted input.
 	readLengthMax = 100_000
 	// encodingsMax is how many times in a row a link may have been percent-encoded.
 	encodingsMax = 3
 )
+
+// runVersions are the versions of links that can be opened: see docs/formats.md
+var runVersions = []string{"1", "2", "3"}
 
 var (
 	// ErrRunTooLong means that a run is too long for a link.
@@ -48,12 +50,12 @@ func Wrap(saved []byte) (string, error) {
 
 // IsRun reports whether a fragment starts like a link to a run.
 func IsRun(fragment string) bool {
-	return hasPrefix(fragment, runPrefix, runVersion) || hasPrefix(fragment, runPrefix, firstRunVersion)
+	return slices.ContainsFunc(runVersions, func(version string) bool { return hasPrefix(fragment, runPrefix, version) })
 }
 
 // Unwrap returns the run in a fragment. It returns ErrBroken if the link cannot be opened.
 func Unwrap(fragment string) ([]byte, error) {
-	rest, err := cutPrefix(fragment, runPrefix, runVersion, firstRunVersion)
+	rest, err := cutPrefix(fragment, runPrefix, runVersions...)
 	if err != nil {
 		return nil, err
 	}

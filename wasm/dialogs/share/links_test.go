@@ -117,7 +117,7 @@ func TestHostileLinksAreRefused(t *testing.T) {
 	changed[len(good)/2] ^= 1
 	for _, row := range []struct{ name, fragment, want string }{
 		{"nothing of ours", "top", "the part after its # has an unknown beginning"},
-		{"another version", "run3.4.AAAA", "it was made by another version of Glassraft"},
+		{"another version", "run4.4.AAAA", "it was made by another version of Glassraft"},
 		{"no length", "run1.", "it was damaged on its way"},
 		{"no number", "run1.x.AAAA", "it was damaged on its way"},
 		{"a huge length", "run1.99999999999999999999.AAAA", "it was damaged on its way"},
