@@ -58,7 +58,7 @@ func (h *honest) requireSameDisks() {
 // was a single voter: the library lets it answer a read with an old value after a
 // restart (core/paper, TestLoneVoterAnswersAReadWithThePastAfterARestart).
 func (h *honest) requireHonest() {
-	require.Empty(h.T, h.checker.Violations())
+	require.Empty(h.T, h.checker.WatchedViolations())
 	if h.lone {
 		return
 	}

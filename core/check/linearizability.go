@@ -24,7 +24,7 @@ const alternativesMax = 3
 
 // Linearizable checks, for each key, whether some order of the operations explains the answers
 // so far. It covers simulated clients and manual requests. It returns a violation for each key
-// without such an order, sorted by event, and does not add them to Violations. Refused
+// without such an order, sorted by event. Refused
 // operations must have no effect. Operations that are pending or in doubt may take effect at any
 // time after their call, or never.
 //

@@ -133,7 +133,7 @@ func (l *live) checker() *check.Checker { return l.h.Observer().(*check.Checker)
 // which is the library's behaviour (core/paper,
 // TestLoneVoterAnswersAReadWithThePastAfterARestart).
 func (l *live) requireSafe() {
-	require.Empty(l.t, l.checker().Violations())
+	require.Empty(l.t, l.checker().WatchedViolations())
 	if l.lone {
 		return
 	}

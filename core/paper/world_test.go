@@ -50,7 +50,7 @@ func newWorldOf(t *testing.T, nodes int, config core.Config) *world {
 	w := &world{World: coretest.New(t, config), checker: check.New()}
 	w.Observe = func(e core.Event, effects core.Effects) {
 		w.checker.Observe(w.C, e, effects)
-		require.Empty(t, w.checker.Violations(), "%v", e)
+		require.Empty(t, w.checker.WatchedViolations(), "%v", e)
 	}
 	w.AddVoters(nodes)
 	return w

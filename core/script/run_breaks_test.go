@@ -146,7 +146,7 @@ func playedBy(t *testing.T, text string) *played {
 
 func (p *played) violated() []check.Property {
 	var list []check.Property
-	for _, v := range p.runner.History().Observer().(*check.Checker).Violations() {
+	for _, v := range p.runner.History().Observer().(*check.Checker).WatchedViolations() {
 		list = append(list, v.Property)
 	}
 	return list
@@ -251,7 +251,7 @@ func TestTheMendedDriverSurvivesTheVeryEvents(t *testing.T) {
 					require.NotContains(t, []core.EffectKind{core.KindNodePanicked, core.KindContractBroken}, fx.Kind())
 				}
 			}
-			require.Empty(t, checker.Violations())
+			require.Empty(t, checker.WatchedViolations())
 			require.Greater(t, done, len(p.events)*9/10)
 		})
 	}

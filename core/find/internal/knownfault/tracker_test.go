@@ -81,7 +81,7 @@ func (r *trackedRun) cause() Fault { return r.faults.Cause(r.Step) }
 
 // hasFailed reports whether a guarantee is broken or a node has panicked.
 func (r *trackedRun) hasFailed() bool {
-	violations := len(r.Checker.Violations()) + len(r.Checker.Judge().Violations)
+	violations := len(r.Checker.WatchedViolations()) + len(r.Checker.Judge().Violations)
 	return violations > 0 || r.Effects.First(core.KindNodePanicked) != nil
 }
 
