@@ -16,7 +16,7 @@ import (
 // ChallengeBounds limit a search for a challenge's solution.
 type ChallengeBounds struct {
 	Moves   int // the maximum length of a sequence; 0 means that only the challenge's budget of moves limits it
-	States  int // stop soon after this many states; 0 means three million, which take a few gigabytes
+	States  int // stop soon after this many states; 0 means ChallengeStatesMax
 	Workers int // the highest number of cores to use; 0 means all
 }
 
@@ -33,10 +33,10 @@ type ChallengeSearch struct {
 	Skipped error
 }
 
-const (
-	challengeStatesMax = 3_000_000
-	batchStates        = 256 // the number of states that are expanded in parallel between two checks of the bounds
-)
+// ChallengeStatesMax is the default of ChallengeBounds.States. That many states take a few gigabytes.
+const ChallengeStatesMax = 3_000_000
+
+const batchStates = 256 // the number of states that are expanded in parallel between two checks of the bounds
 
 // Solve tries every sequence of a challenge's moves. Like Small.Explore, it is a breadth-first search that expands
 // equal states only once. It ends when it finds a solution, reaches a bound, or ctx is cancelled. progress is called
@@ -79,7 +79,7 @@ func (s *solver) search(
 		var next []*moveState
 		outOfMoves := false
 		for batch := range slices.Chunk(level, batchStates) {
-			if len(visited) > cmp.Or(bounds.States, challengeStatesMax) {
+			if len(visited) > cmp.Or(bounds.States, ChallengeStatesMax) {
 				return result
 			}
 			for _, state := range s.expandAll(ctx, batch) {

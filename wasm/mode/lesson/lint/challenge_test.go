@@ -1,12 +1,14 @@
 package lint_test
 
 import (
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/mode/lesson/lint"
 )
 
@@ -71,4 +73,23 @@ shortcut
 		faults := lintChallenge(t, strings.NewReplacer(row.edits...).Replace(good), 500)
 		require.Contains(t, faults, row.want, name)
 	}
+}
+
+func TestAnUnfinishedSearchProvesNothing(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\nchallenge Elect two.\nadd-nodes 3 voters=(1,2,3)\nreach Two lead | leaders = 2 and term = 1\n" +
+		"allow once campaign any\nallow deliver any\nbudget 6\nimpossible\n  + each node votes once.\n    why Majorities overlap.\n  - of luck.\n    why No.\n"
+	require.Contains(t, lintChallenge(t, text, 5), "line 8: not proved")
+	require.Empty(t, lintChallenge(t, text, lint.FullStatesMax))
+}
+
+func TestTheEditorSaysWhatItHasNotProved(t *testing.T) {
+	suite.FullOnly(t, "searches thousands of states")
+	t.Parallel()
+	text, err := os.ReadFile("../../../../web/challenges/size-matters.txt")
+	require.NoError(t, err)
+	start, _, _ := strings.Cut(string(text), "\nsolution")
+	answer, err := lint.JSON(strings.Replace(start, "\n  - ", "\n  + ", 1))
+	require.NoError(t, err)
+	require.Contains(t, string(answer), "not proved")
 }

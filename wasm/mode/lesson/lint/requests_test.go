@@ -20,7 +20,7 @@ func TestARequestThatTheStoreRejectsGetsANoteAtItsLine(t *testing.T) {
 		file, err := script.Parse(head + command + "\nstabilize\n")
 		require.NoError(t, err, command)
 		var lines []int
-		for _, f := range lint.Check(t.Context(), file) {
+		for _, f := range lint.Check(t.Context(), file, lint.QuickStatesMax) {
 			require.True(t, f.IsNote, "a lesson that has passed must keep passing: %s", f)
 			if strings.Contains(f.Text, "the state machine rejects") {
 				lines = append(lines, f.Line)
