@@ -1,0 +1,108 @@
+package playcmd
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/script"
+	"glassraft/tools/glassraft/internal/cli"
+)
+
+// These scripts have a problem that they don't expect.
+const (
+	panicking  = "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\npropose-conf-change 1 r1\nstabilize\n"
+	twoLeaders = "glassraft 1\nconfig without=one-vote\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\ncampaign 2\nstabilize\n"
+	staleRead  = "glassraft 1\nconfig without=read-majority\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npartition 1 | 2,3\n" +
+		"campaign 2\nstabilize\npropose 2 set x 2\nstabilize\nread 1 x\nstabilize\n"
+)
+
+func played(t *testing.T, args ...string) (status int, out, errs string) {
+	t.Helper()
+	var stdout, stderr strings.Builder
+	status = run(t.Context(), append([]string{"play"}, args...), &stdout, &stderr)
+	return status, stdout.String(), stderr.String()
+}
+
+func TestAnUnexpectedProblemFailsUntilTheAdviceIsFollowed(t *testing.T) {
+	t.Parallel()
+	advice := regexp.MustCompile(`after the command in line (\d+): (.*\n)`)
+	for name, row := range map[string]struct{ text, want string }{
+		"a panic":                    {panicking, ":6: S1 panics at event"},
+		"a panic and expect safe":    {panicking + "expect safe and recovers\n", "removed all voters"},
+		"a panic before a restart":   {panicking + "restart 1\nexpect every.panic = none\n", ":6: S1 panics"},
+		"a violation":                {twoLeaders, "violates Election Safety"},
+		"another property is tested": {twoLeaders + "expect violated(Log Matching) = 0\n", "violates Election Safety"},
+		"a stale read":               {staleRead + "heal\n", ":12: event \\d+ violates Linearizability"},
+		"a stale read before again":  {staleRead + "again\nexpect safe\n", "violates Linearizability"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			status, out, errs := played(t, written(t, row.text+"say The end.\n"))
+			require.Equal(t, cli.StatusFailed, status, errs)
+			require.Regexp(t, row.want, errs)
+			require.Contains(t, out, "say The end.")
+
+			match := advice.FindStringSubmatch(errs)
+			line, err := strconv.Atoi(match[1])
+			require.NoError(t, err)
+			lines := slices.Collect(strings.Lines(row.text + "say The end.\n"))
+			printed(t, "play", written(t, strings.Join(slices.Insert(lines, line, match[2]), "")))
+		})
+	}
+}
+
+func TestEveryViewOfAFailingScriptIsStillPrinted(t *testing.T) {
+	t.Parallel()
+	file := written(t, panicking+"say The end.\n")
+	for _, flag := range []string{"-trace", "-shiviz", "-history", "-story", "-read", "-why"} {
+		status, out, errs := played(t, flag, file)
+		require.Equal(t, cli.StatusFailed, status, flag)
+		require.NotEmpty(t, out, flag)
+		require.Contains(t, errs, script.ExpectPanic, flag)
+	}
+	status, _, errs := played(t, "-lesson", "-no-style", file)
+	require.Equal(t, cli.StatusFailed, status)
+	require.Contains(t, errs, script.ExpectPanic)
+}
+
+func TestAPanicInARecordedOutputIsExpected(t *testing.T) {
+	t.Parallel()
+	// The weather restarts the node each time that it panics.
+	file := written(t, strings.Replace(panicking, "\n", "\nlog-level none\n", 1)+script.ExpectPanic+"\nhostility rough for=1s\nrun until events >= 20 and S1.up\n")
+	status, _, errs := played(t, file)
+	require.Equal(t, cli.StatusFailed, status)
+	require.Equal(t, 1, strings.Count(errs, "S1 panics"), errs)
+	require.Contains(t, errs, "play -rewrite")
+	played(t, "-rewrite", file)
+	printed(t, "play", file)
+
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	status, _, errs = played(t, written(t, string(text)+"\nstabilize\n"))
+	require.Equal(t, cli.StatusFailed, status, "a later panic is not recorded")
+	require.Contains(t, errs, "S1 panics")
+}
+
+func TestOnlyScriptsHaveToExpectTheirProblems(t *testing.T) {
+	t.Parallel()
+	file, err := script.Parse(twoLeaders)
+	require.NoError(t, err)
+	runner, err := script.NewRunner(file)
+	require.NoError(t, err)
+	runner.Run()
+	status, _, errs := played(t, written(t, string(script.Save(runner.History()))))
+	require.Equal(t, cli.StatusOK, status, errs)
+	require.Contains(t, errs, "note: Election Safety is violated")
+
+	const interaction = "add-nodes 1 voters=(1) index=2\n\ncampaign 1\n\nstabilize\n\npropose-conf-change 1\nr1\n\nstabilize\n"
+	require.Contains(t, printed(t, "play", written(t, interaction)), "S1 panicked")
+	challenge := written(t, twoLeaders+"challenge Crash S1.\nreach S1 is down | not S1.up\nallow crash 1\nsolution\n  crash 1\n")
+	printed(t, "play", challenge)
+	printed(t, "play", "-read", challenge)
+}
