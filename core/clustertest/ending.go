@@ -4,6 +4,7 @@ import (
 	"sync"
 	"testing"
 
+	"glassraft/core/internal/machine"
 	"glassraft/core/internal/stack"
 )
 
@@ -30,9 +31,9 @@ func (c *Cluster) fatalf(format string, args ...any) {
 	c.t.Fatalf(format, args...)
 }
 
-// finishTest runs when the test ends. It logs which checks were incomplete and, if the test has failed, a report of the
-// run. If the failure came from another cluster, it logs nothing. If it came from the test's own code, every cluster
-// reports, because any of them may be the cause.
+// finishTest runs when the test ends. It fails the test if the checks can't be trusted. It logs which checks were
+// incomplete and, if the test has failed, a report of the run. If the failure came from another cluster, it logs nothing.
+// If it came from the test's own code, every cluster reports, because any of them may be the cause.
 func (c *Cluster) finishTest() {
 	c.t.Helper()
 	if c.test.clusterFailed && !c.hasFailed {
@@ -51,8 +52,12 @@ func (c *Cluster) finishTest() {
 	c.noticeDirectCall()
 	switch {
 	case c.directCall != nil: // The report would be misleading, because it can't include the direct call.
-		c.t.Log("note: " + c.directCall.Error())
+		c.markFailed()
+		c.t.Errorf("%v", c.directCall)
 	case c.t.Failed() || stack.IsPanicking():
 		c.t.Log(c.report())
+	case c.machine.SnapshotsDiffer():
+		c.markFailed()
+		c.t.Errorf("%s", machine.NeedsState("Machine.State"))
 	}
 }

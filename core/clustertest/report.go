@@ -30,9 +30,9 @@ func (c *Cluster) report() string {
 	fmt.Fprintf(&b, "The end of its story:\n%s", strings.Join(story[max(0, len(story)-storyLinesMax):], ""))
 
 	end := run.At()
-	f, hasProblem := errors.AsType[problem](c.unexpectedProblem())
+	f, hasProblem := errors.AsType[script.Problem](c.unexpectedProblem())
 	if hasProblem {
-		end = f.at
+		end = f.At
 	}
 	var events []core.Event
 	for id := end; id != history.Start; id = run.Parent(id) {
@@ -40,7 +40,7 @@ func (c *Cluster) report() string {
 	}
 	slices.Reverse(events)
 	shown, caveat := pagelink.Replay(run.Config(), events, c.machine != nil)
-	looksHealthy := hasProblem && !f.showsIn(shown) || !hasProblem && c.failedOnAnswer
+	looksHealthy := hasProblem && !showsIn(f, shown) || !hasProblem && c.failedOnAnswer
 	if c.machine != nil && looksHealthy {
 		return b.String() + "There is no link, because the page can't show this fault without your state machine."
 	}
@@ -52,12 +52,12 @@ func (c *Cluster) report() string {
 }
 
 // showsIn reports whether another run ends with the same kind of problem.
-func (f problem) showsIn(run *history.History) bool {
-	if f.isPanic() {
-		n, err := run.Cluster().Node(f.panicked)
+func showsIn(f script.Problem, run *history.History) bool {
+	if f.IsPanic() {
+		n, err := run.Cluster().Node(f.Panicked)
 		return err == nil && n.DownReason() != ""
 	}
-	return slices.ContainsFunc(run.Observer().(*check.Checker).Violations(), func(v check.Violation) bool { return f.violates(v.Property) })
+	return slices.ContainsFunc(run.Observer().(*check.Checker).Violations(), func(v check.Violation) bool { return f.Violates(v.Property) })
 }
 
 func describeNode(n *core.Node) string {

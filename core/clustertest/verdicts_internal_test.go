@@ -150,3 +150,53 @@ func TestAPanicOfTheTestIsNoMissingViolation(t *testing.T) {
 		panic("my own")
 	})
 }
+
+func TestADirectCallFailsEvenIfNothingElseDoes(t *testing.T) {
+	t.Parallel()
+	for _, next := range []string{"", "stabilize"} {
+		output := requireFailure(t, `direct call on c.Node\(1\).* c.Do instead`, func(t testing.TB) {
+			c := New(t, 3)
+			_, _ = c.Node(1).Propose("set x 1")
+			if next != "" {
+				c.Play(next)
+			}
+		})
+		require.Equal(t, 1, strings.Count(output, "direct call"))
+	}
+}
+
+// stamped is a correct counter whose snapshots all differ.
+type stamped struct {
+	counter
+	snapshots int
+}
+
+func (s *stamped) Snapshot() ([]byte, error) {
+	s.snapshots++
+	snapshot, err := s.counter.Snapshot()
+	return append(snapshot, strings.Repeat(" ", s.snapshots)...), err
+}
+
+func TestSnapshotsThatDifferNeedState(t *testing.T) {
+	t.Parallel()
+	m := Machine{New: func() fsm.StateMachine { return &stamped{} }}
+	test := func(t testing.TB) {
+		c := NewOf(t, 3, m)
+		c.Write(1, "count")
+		c.Write(1, "count")
+	}
+	requireFailure(t, "set Machine.State", test)
+	m.State = func(m fsm.StateMachine) string { return fmt.Sprint(m.(*stamped).count) }
+	test(t)
+}
+
+// A durable state machine is ahead of its node after a restart.
+func TestARestartedDurableMachineNeedsNoState(t *testing.T) {
+	t.Parallel()
+	c := NewOf(t, 3, Machine{New: newCounter}, "durable-machine=true")
+	c.Write(1, "count")
+	c.Write(1, "count")
+	c.Crash(1)
+	c.Restart(1)
+	c.Write(c.WaitForLeader(), "count")
+}

@@ -13,7 +13,7 @@
 //		world := find.Usual()
 //		world.Machine = func() fsm.StateMachine { return &machine{} }
 //		world.Requests = []string{"push a", "push b", "pop"} // requests that it accepts
-//		find.Never(t, world, 200, "not safe or any.panic != none")
+//		find.Never(t, world, 200, "not safe")
 //	}
 //
 // Outside a test, [Search] plays the random runs and [World.Shrink] shortens one of them. There are also two exhaustive

@@ -34,6 +34,8 @@ type Explored struct {
 	All    bool // the search is complete: runs with more events reach no new state
 	// Witness is the shortest run that reaches the goal, or nil if no run does so within Depth events.
 	Witness *Witness
+	// HasPanic is true if a node panicked in one of the runs; see OrPanic.
+	HasPanic bool
 	// Gap counts the states in which a check was off or inconclusive.
 	Gap Gap
 	// StepGap counts the states in which the single-step checks were off or had ended early; see Result.StepGaps.
@@ -87,7 +89,7 @@ func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress fu
 		}
 		from = to
 		result.States, result.All = len(x.tree), len(x.tree) == to
-		result.Gap, result.StepGap = x.gap, x.stepGap
+		result.Gap, result.StepGap, result.HasPanic = x.gap, x.stepGap, x.hasPanic
 		if !result.All {
 			result.Depth++
 		}
@@ -103,11 +105,12 @@ func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress fu
 
 type explorer struct {
 	Small
-	goal    Goal
-	tree    []searchNode
-	visited map[uint64]struct{} // the digests of all states in tree
-	gap     Gap
-	stepGap Gap
+	goal     Goal
+	tree     []searchNode
+	visited  map[uint64]struct{} // the digests of all states in tree
+	gap      Gap
+	stepGap  Gap
+	hasPanic bool
 }
 
 // transition is an event that is possible in a state, and the state that it leads to.
@@ -115,6 +118,7 @@ type transition struct {
 	event       core.Event
 	digest      uint64
 	reachesGoal bool
+	panics      bool
 	checks      string // the result of checksKey
 	steps       string // the result of stepsKey
 }
@@ -133,6 +137,7 @@ func (x *explorer) expand(ctx context.Context, from, to int) int {
 		}
 		for i, transitions := range results {
 			for _, n := range transitions {
+				x.hasPanic = x.hasPanic || n.panics
 				if _, is := x.visited[n.digest]; is {
 					continue
 				}
@@ -182,7 +187,7 @@ func (x *explorer) successors(at int) []transition {
 		if r.do(e) == nil {
 			r.recovery.isDue = true // Any state can be the end of a run, so the recovery check applies.
 			reaches := x.goal(r.Run)
-			list = append(list, transition{e, r.digest(), reaches, checksKey(r.Run), stepsKey(r.Run)})
+			list = append(list, transition{e, r.digest(), reaches, r.hasJustPanicked(), checksKey(r.Run), stepsKey(r.Run)})
 		}
 	}
 	return list

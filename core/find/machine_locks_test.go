@@ -85,7 +85,7 @@ func (l *locks) Snapshot() ([]byte, error) {
 	}
 	s.Sessions = string(sessions)
 	switch l.quirk {
-	case "omits a field":
+	case "omits a field", "silent, omits a field":
 		s.Tokens = 0
 	case "omits the index":
 		s.Applied = 0

@@ -100,7 +100,6 @@ func TestNeverSaysWhenItSkipsTheModel(t *testing.T) {
 		note   string
 	}{
 		"nothing is skipped":    {func(*find.World) {}, ""},
-		"no machine":            {func(w *find.World) { w.Machine = nil }, "were not used: World.Machine is not set"},
 		"the key-value store":   {func(w *find.World) { w.Machine = func() fsm.StateMachine { return fsm.NewKV() } }, "World.Model was not used"},
 		"a read of another key": {func(w *find.World) { w.Requests = []string{"get y"} }, unjudgedRead},
 		"no method Get": {func(w *find.World) {
@@ -151,8 +150,6 @@ func TestAModelWithoutRetriesJudgesNoRetry(t *testing.T) {
 	find.NeverAgain(test, lockWorld("no sessions", withModel), text)
 	require.Empty(t, test.errors)
 	require.Contains(t, test.logs, "a retry although World.Retries is not set")
-	find.NeverAgain(test, lockWorld("no sessions"), text+"expect violated(Exactly Once) > 0\n")
-	require.Contains(t, test.logs, "note: set World.Retries")
 	find.NeverAgain(test, lockWorld("no sessions", withModel, withRetries), text)
 	require.Contains(t, test.errors, "A retry doesn't get the first answer again")
 }

@@ -39,7 +39,7 @@ func (l *workload) checkSequences(t T, c script.Condition, count int) (*machine.
 		if err := suspect.check(t, c); err != nil || bugKindOf(suspect.run) != (bugKind{}) {
 			return checker, err
 		}
-		if suspect.run.machine.Gaps().Uncompared {
+		if m := suspect.run.machine; m.SnapshotsDiffer() || m.Gaps().Uncompared && !checker.SnapshotsDiffer() {
 			checker = suspect.run.machine
 		}
 	}

@@ -69,7 +69,7 @@ func TestBugsOfAMachineAreFoundAndStayFound(t *testing.T) {
 func TestCorrectMachinesAreNotAccused(t *testing.T) {
 	suite.FullOnly(t, "searches ten machines to the end")
 	t.Parallel()
-	const runs, note = 3, "the replicas' states could not be compared"
+	const runs, note = 3, "set World.State"
 	for quirk, compared := range map[string]bool{
 		"": true, "silent": true,
 		"gob": false, "compressed gob": false, "timestamp": false, "history": false, "counts restores": false, "lists what it dropped": false,
@@ -78,10 +78,12 @@ func TestCorrectMachinesAreNotAccused(t *testing.T) {
 			t.Parallel()
 			test := &listener{T: t}
 			find.Never(test, lockWorld(quirk, withRetries, calm), runs, failure)
-			require.Empty(t, test.errors)
+			require.NotContains(t, test.errors, "glassraft 1", "no script accuses the machine")
 			if !strings.Contains(quirk, "gob") { // there, it depends on chance whether the bytes differ
-				require.Equal(t, compared, !strings.Contains(test.logs, note), test.logs)
+				require.Equal(t, compared, test.errors == "", test.errors)
+				require.Equal(t, compared, !strings.Contains(test.errors, note), test.errors)
 			}
+			find.Never(t, lockWorld(quirk, withRetries, withState, calm), runs, failure)
 		})
 	}
 	test := &listener{T: t}

@@ -22,24 +22,23 @@ const (
 )
 
 // exerciseMachine plays the mix, and then one uneven sequence for each run of the search, but at least sequencesMin. It
-// reports whether the state machine passed.
-func (w World) exerciseMachine(t T, c script.Condition, searched Result) (passed bool) {
+// returns an error with a script if the state machine has a bug.
+func (w World) exerciseMachine(t T, c script.Condition, searched Result) (snapshotsDiffer bool, err error) {
 	t.Helper()
-	mix := workload{world: w, goal: machineBugGoal(c), takesSnapshots: searched.Coverage[effectKey(core.SnapshotTaken{})] > 0}
+	orPanic, _ := OrPanic(c)
+	mix := workload{world: w, goal: machineBugGoal(orPanic), takesSnapshots: searched.Coverage[effectKey(core.SnapshotTaken{})] > 0}
 	if err := mix.check(t, c); err != nil {
-		t.Errorf("%v", err)
-		return false
+		return false, err
 	}
 	t.Logf("%s on a single node", english.Count(len(mix.inputs), "request"))
 	checker, err := mix.checkSequences(t, c, max(searched.Runs, sequencesMin))
 	if err != nil {
-		t.Errorf("%v", err)
-		return false
+		return false, err
 	}
 	if checker.Gaps().Uncompared && searched.Coverage[machineUncompared] == 0 {
 		t.Logf("note: on a single node, %s", machineGaps(Coverage{machineUncompared: 1})[0].Reason)
 	}
-	return true
+	return checker.SnapshotsDiffer(), nil
 }
 
 // machineBugGoal returns a goal that holds if the single node's state machine has a bug that makes the condition true.
@@ -74,6 +73,9 @@ func (l *workload) check(t T, c script.Condition) error {
 	t.Helper()
 	switch err := l.play(); {
 	case l.reached || machineFailure(err) != nil:
+		if l.reached && !When(c)(l.run) { // A panic in Snapshot is no violation.
+			c, _ = OrPanic(c)
+		}
 		text := shrinkInputs(t.Context(), l.world.machine(), l.inputs, l.goal, c)
 		if text == "" { // The bug depends on chance.
 			text = singleNodeScript(l.inputs) + scriptEnd(machineBug{reason: describeFailure(l.run)}, c)

@@ -4,17 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
-	"strings"
 
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/internal/english"
 	"glassraft/core/internal/pagelink"
-	"glassraft/core/internal/stack"
 	"glassraft/core/script"
-	"glassraft/fsm"
 )
 
 // T is the part of *testing.T that Never uses.
@@ -30,8 +26,7 @@ type T interface {
 // names. If a state machine fails in Snapshot or Restore, the error also includes a script. If the web app can
 // reproduce the failure, Never logs a link to it. NeverAgain turns the script into a regression test.
 //
-// A panic in etcd/raft only takes its node down, which is not a safety violation. To catch panics too, use the
-// condition "not safe or any.panic != none".
+// If the condition asks for any violation, as "not safe" does, a panic fails the test too; see OrPanic.
 //
 // Each run applies only a few requests, so Never also tests your own state machine on a single node. It sends 500 of
 // the world's requests. If there are several Requests, it then tries one sequence of 400 for each run, and at least 100
@@ -45,7 +40,9 @@ type T interface {
 //   - The condition can never hold, names a node that no run had, or uses a value(KEY) that the state machine can't
 //     supply.
 //   - The state machine rejects every request.
-//   - World.Machine is not set, and every request in Requests and Begin is invalid for the built-in store.
+//   - World.Machine is not set, although State, Model or Retries is, or although every request in Requests and Begin
+//     is invalid for the built-in store.
+//   - The condition is about safety, snapshots of the same index differ, and World.State is not set.
 //   - The condition has violated(P), and the world doesn't check the property P at all. The error names the field to
 //     set: World.Model for the Linearizability of your own state machine, World.Machine for Determinism and Snapshot
 //     Restore, and World.Config.CheckSteps for a single-step rule. The condition "not safe" needs none of them.
@@ -61,7 +58,7 @@ func Never(t T, w World, runs int, condition string) {
 		return
 	}
 	watched := watchedCondition{condition: c}
-	if err := cmp.Or(watched.checkPossible(), w.Validate(), w.checkProperties(w.Config, propertiesIn(c)), w.checkRequests(w.Config, w.Begin)); err != nil {
+	if err := cmp.Or(watched.checkPossible(), w.Validate(), w.checkProperties(w.Config, propertiesIn(c)), w.checkRequests(w.Config, w.Begin), w.checkMachine()); err != nil {
 		t.Errorf("%v", err)
 		return
 	}
@@ -85,10 +82,31 @@ func Never(t T, w World, runs int, condition string) {
 		t.Errorf("the search ended after %d of %s: %v", result.Runs, english.Count(runs, "run"), t.Context().Err())
 	} else if err := watched.checkTested(); err != nil {
 		t.Errorf("%v", err)
-	} else if w.Machine != nil && !w.exerciseMachine(t, c, result) {
-		return // The runs' coverage says nothing about that failure.
+	} else if !w.reportOtherFailure(t, result, c, &failures) {
+		return
 	}
 	w.logResult(t, result, c)
+}
+
+// reportOtherFailure follows a search in which the condition never held. It fails the test for a bug that shows on a
+// single node, or else for a panic, or else for snapshots that differ. It reports whether the runs' coverage is relevant.
+func (w World) reportOtherFailure(t T, result Result, c script.Condition, failures *failedRuns) (coverageMatters bool) {
+	t.Helper()
+	snapshotsDiffer := result.Coverage[machineSnapshotsDiffer] > 0
+	if w.Machine != nil {
+		differ, err := w.exerciseMachine(t, c, result)
+		if err != nil {
+			t.Errorf("%v", err)
+			return false
+		}
+		snapshotsDiffer = snapshotsDiffer || differ
+	}
+	if orPanic, counts := OrPanic(c); counts && result.Panicked.Seed != 0 {
+		w.reportFound(t, result.Panicked, orPanic, failures)
+	} else if snapshotsDiffer && c.AboutSafety() {
+		t.Errorf("%v", errNeedsState)
+	}
+	return true
 }
 
 // logResult logs what the runs of a search have covered, and what they have left unchecked.
@@ -177,133 +195,4 @@ func (w World) logLink(t T, text string, c script.Condition) {
 	t.Logf("%s%s", caveat, link)
 }
 
-// NeverAgain plays a script that Never has printed, with the world's Machine, State, Model and Retries. It fails the
-// test if the condition in the script's last line holds at any moment, or if a command fails. The test therefore fails
-// until the bug is fixed. If the script doesn't end with an expect command, the condition is "not safe or any.panic !=
-// none". The world may omit Config, Nodes and Events.
-//
-// Like Never, it fails the test if the condition could not have held, and logs which checks were off or incomplete. It
-// also fails the test if one of the final expect commands has violated(P), and the world doesn't check the property P
-// at all, so use the world that found the bug. It fails if World.Machine is not set, and every request in the script is
-// invalid for the built-in store. Otherwise it only logs the first request that the state machine rejects, because
-// rejecting it may be the fix.
-func NeverAgain(t T, w World, text string) {
-	t.Helper()
-	file, err := script.Parse(unindented(text))
-	if err == nil {
-		err = cmp.Or(file.CheckVersion(), w.validateForScript())
-	}
-	if err != nil {
-		t.Errorf("%v", err)
-		return
-	}
-	c, properties := cutCondition(file)
-	if len(file.Commands) == 0 {
-		t.Errorf("the script has no commands to play")
-		return
-	}
-	if slices.ContainsFunc(properties, check.Property.IsStepRule) {
-		// The scripts that Never prints omit check-steps if the bug shows without it.
-		file.Config.CheckSteps = file.Config.CheckSteps || w.Config.CheckSteps
-	}
-	if strings.Contains(text, panicInGet) {
-		properties = slices.DeleteFunc(properties, func(p check.Property) bool { return p == check.Linearizability })
-	}
-	watched := watchedCondition{condition: c}
-	if err := cmp.Or(watched.checkPossible(), w.checkProperties(file.Config, properties)); err != nil {
-		t.Errorf("%v", err)
-		return
-	}
-	w.Requests = nil // Check all of the script's requests against the model, even those that aren't in Requests.
-	var events []core.Event
-	goal := watched.goal()
-	r, reached, err := playUntilGoal(w.machine(), file, func(r *Run) bool {
-		events = append(events, r.Event)
-		return goal(r)
-	}, triesFinal)
-	unchecked := cmp.Or(watched.checkTested(), w.checkRequests(file.Config, events))
-	switch {
-	case reached:
-		failure := cmp.Or(describeFailure(r), r.stuck().Reason) + onNewLines(panicStack(r))
-		t.Errorf("%v at event %d of the script. %s", c, r.Cluster.Events(), failure)
-	case err != nil:
-		t.Errorf("%v%s", err, onNewLines(stack.In(err)))
-	case r.Cluster.Events() == 0:
-		t.Errorf("the script has no events to play")
-	case unchecked != nil:
-		t.Errorf("%v", unchecked)
-	default:
-		played := Result{Runs: 1, Coverage: Coverage{}}
-		w.addGaps(played.Coverage, r)
-		addRecoveryGap(played.Coverage, r)
-		for _, gap := range append(played.Gaps(), played.RecoveryGaps()...) {
-			t.Logf("note: %s", gap.Reason)
-		}
-		mayNeedRetries := slices.Contains(properties, check.ExactlyOnce) || slices.Contains(properties, check.Linearizability)
-		if w.Machine != nil && !w.Retries && mayNeedRetries {
-			t.Logf(retriesNote)
-		}
-		w.logRejection(t, file, r)
-	}
-}
-
-// logRejection logs a note if the state machine rejected a request in a script's run.
-func (w World) logRejection(t T, file *script.File, r *Run) {
-	t.Helper()
-	hint := ""
-	if w.Machine == nil && file.Config.Machine == core.MachineKV {
-		// Only a run with World.Machine records the responses, so play the script again with fsm.KV as World.Machine. The
-		// world's State and Model are meant for another type.
-		builtIn := World{Machine: func() fsm.StateMachine { return fsm.NewKV() }}
-		r, _, _ = playUntilGoal(builtIn.machine(), file, func(*Run) bool { return false }, 1)
-		hint = "; World.Machine is not set"
-	}
-	if r == nil {
-		return
-	}
-	if request, response, found := r.machine.FirstRejected(); found {
-		t.Logf("note: the state machine rejected the request %q with %v%s", request, response, hint)
-	}
-}
-
 const retriesNote = "note: set World.Retries to have retried requests checked, if the state machine has sessions"
-
-// panicInGet is in the say line of a script that Never prints for a panic in Get. Such a script expects a violation of
-// Linearizability, but needs no model to show it.
-const panicInGet = "the state machine panicked in Get"
-
-// unindented removes the indentation of a text's first line from all lines, because go test indents what it prints.
-func unindented(text string) string {
-	text = strings.TrimLeft(text, "\r\n")
-	indent := text[:len(text)-len(strings.TrimLeft(text, " \t"))]
-	return strings.TrimRight(strings.ReplaceAll(text[len(indent):], "\n"+indent, "\n"), " \t")
-}
-
-// cutCondition removes the commands at the end of a script that describe the failure. It returns the condition of the
-// last expect command, or a default if there is none, and the properties that the removed expect commands name.
-func cutCondition(file *script.File) (c script.Condition, properties []check.Property) {
-	c, err := script.ParseCondition("not safe or any.panic != none")
-	if err != nil {
-		panic("invariant: " + err.Error())
-	}
-	isQuiet := func(command script.Command) bool {
-		_, is := command.Action.(script.Quiet)
-		return is
-	}
-	if n := len(file.Commands); n >= 2 && isQuiet(file.Commands[n-2]) { // Remove what writeQuietPhase added.
-		file.Commands = file.Commands[:n-2]
-	}
-	last := len(file.Commands) - 1
-	for i, command := range slices.Backward(file.Commands) {
-		expect, is := command.Action.(script.Expect)
-		if !is {
-			break
-		}
-		if i == last {
-			c = expect.Condition
-		}
-		properties = append(properties, propertiesIn(expect.Condition)...)
-		file.Commands = file.Commands[:i]
-	}
-	return c, properties
-}

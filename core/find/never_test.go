@@ -45,7 +45,7 @@ func TestNeverShrinksARunInWhichTheMachineFails(t *testing.T) {
 	require.True(t, strings.HasSuffix(text, "\npropose 1 set x 1\nprocess-ready 1\nprocess-ready 1\nsnapshot 1\n"), text)
 }
 
-// A panic breaks no guarantee, so a search for those would not mention it.
+// A search for something other than a violation only mentions panics.
 func TestNeverLogsPanics(t *testing.T) {
 	t.Parallel()
 	w := find.Usual()

@@ -1,6 +1,7 @@
 package find
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/internal/condition"
+	"glassraft/core/internal/machine"
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/fsm"
@@ -84,6 +86,16 @@ func (w World) checkProperties(config core.Config, properties []check.Property) 
 			continue
 		}
 		return fmt.Errorf("violated(%v) can't be checked: set %s", p, missing)
+	}
+	return nil
+}
+
+var errNeedsState = errors.New(machine.NeedsState("World.State"))
+
+// checkMachine returns an error if the world describes a state machine of the user's that would never run.
+func (w World) checkMachine() error {
+	if w.lacksMachine() {
+		return errors.New("World.State, World.Model and World.Retries are only for your own state machine: set World.Machine, or remove them")
 	}
 	return nil
 }

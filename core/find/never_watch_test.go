@@ -1,7 +1,6 @@
 package find_test
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
@@ -103,7 +102,6 @@ func TestNeverAgainNotesTheFirstRejectedRequest(t *testing.T) {
 	const note = "note: the state machine rejected the request \"lock a\""
 	refusing := find.World{Machine: func() fsm.StateMachine { return &refuser{} }}
 	wrapped := find.World{Machine: func() fsm.StateMachine { return struct{ *fsm.KV }{fsm.NewKV()} }}
-	ownState := find.World{State: func(m fsm.StateMachine) string { return fmt.Sprint(m.(*refuser)) }}
 	for name, row := range map[string]struct {
 		world          find.World
 		requests, want string
@@ -114,7 +112,6 @@ func TestNeverAgainNotesTheFirstRejectedRequest(t *testing.T) {
 		"a read is valid":              {find.World{}, "read 1 a\npropose 1 lock a\n", note},
 		"a client is valid":            {find.World{}, "add-clients 1 operations=1\npropose 1 lock a\nrun for 1s\n", note},
 		"a write is valid":             {find.World{}, "propose 1 lock a\npropose 1 set a 1\n", note},
-		"State is for another machine": {ownState, "propose 1 lock a\npropose 1 set a 1\n", note},
 		"every request is accepted":    {find.World{}, "propose 1 set a 1\n", "^$"},
 		"there is no request":          {find.World{}, "", "^$"},
 	} {
@@ -131,7 +128,6 @@ func TestAForgottenMachineFailsTheTest(t *testing.T) {
 	t.Parallel()
 	w := find.Usual()
 	w.Requests = []string{"lock a", "@anna/1 unlock a"}
-	w.State = func(m fsm.StateMachine) string { return fmt.Sprint(m.(*refuser)) }
 	again := &listener{T: t}
 	find.NeverAgain(again, w, singleLeader+"propose 1 lock a\nstabilize\n")
 	require.Contains(t, again.errors, "set World.Machine")

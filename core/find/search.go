@@ -9,6 +9,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"glassraft/core"
 	"glassraft/core/find/internal/knownfault"
 	"glassraft/core/internal/stack"
 )
@@ -40,6 +41,9 @@ type Result struct {
 	Events   int
 	Coverage Coverage
 	Found    []Found // the best run for each goal
+	// Panicked is the best run in which a node panicked, apart from the known faults that the search skips. If a search for
+	// any safety violation finds none, report this run instead; see OrPanic.
+	Panicked Found
 }
 
 // copyFor returns a copy that shares no memory with the result, and has room for all goals.
@@ -188,6 +192,9 @@ func (s Search) add(r *Result, o outcome) {
 			r.Found[i] = now
 		}
 	}
+	if now := (Found{uint64(o.seed), o.panicked}); o.panicked > 0 && now.Better(r.Panicked, s.Shortest) {
+		r.Panicked = now
+	}
 }
 
 // inShard reports whether a run belongs to this shard.
@@ -199,6 +206,7 @@ type outcome struct {
 	events    int
 	coverage  Coverage
 	reached   []int // for each goal, the number of events until the run reached it; 0 if it never did
+	panicked  int   // the number of events until the first panic that counts; 0 if there was none
 	cancelled bool  // the context was cancelled before the run ended
 	err       error
 }
@@ -228,6 +236,9 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 		}
 		if known != "" {
 			return // A goal that is reached because of a known fault doesn't count.
+		}
+		if o.panicked == 0 && r.Cluster.Events() == o.events && r.hasJustPanicked() { // Final faults are not part of o.events.
+			o.panicked = o.events
 		}
 		for _, i := range reached {
 			o.reached[i] = o.events
@@ -261,6 +272,9 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	addRecoveryGap(o.coverage, last)
 	if known != "" {
 		o.coverage[known.CoverageKey()] = 1
+	}
+	if o.coverage[effectKey(core.NodePanicked{})] > 0 && !known.IsPanic() {
+		o.coverage[panicsExamined] = 1
 	}
 	return o
 }

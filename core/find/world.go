@@ -53,10 +53,10 @@ type World struct {
 	// two machines if and only if they are in the same state. Note that fmt prints a map in the order of its keys, but
 	// prints a nested pointer as an address.
 	//
-	// If State is nil, a search compares snapshots instead. They may differ for harmless reasons, so a difference only
-	// makes Result.Gaps report that the states couldn't be compared. There is one exception: if the snapshots
-	// consistently show that Restore keeps deleted data, the run violates Snapshot Restore, even if no answer is wrong.
-	// If your machine keeps that data on purpose, set State.
+	// If State is nil, a search compares snapshots instead. They may differ for harmless reasons, so a difference is no
+	// violation. Never and NeverAgain then fail and ask for State, and Result.Gaps reports it. There is one exception: if
+	// the snapshots consistently show that Restore keeps deleted data, the run violates Snapshot Restore, even if no
+	// answer is wrong. If your machine keeps that data on purpose, set State.
 	State func(fsm.StateMachine) string
 	// Model specifies the correct answers of the state machine. It is ignored if its Init is nil. An input is a string:
 	// a request without its session, or "get KEY" for a ReadIndex read. An output is always an fsm.Response. If both
@@ -68,7 +68,7 @@ type World struct {
 	//
 	// Result.Gaps counts the runs in which the model was skipped, wholly or in part. That happens in these cases:
 	//
-	//   - Machine is not set. State and Retries need it too.
+	//   - Machine is not set. State and Retries need it too. Never and NeverAgain fail in this case.
 	//   - The machine is a *fsm.KV, which has a built-in model. Wrap it in a struct to use your own.
 	//   - A ReadIndex read can't be checked, because the machine has no Get method or Requests lacks "get KEY". If both
 	//     are missing, the reads are skipped without a gap.

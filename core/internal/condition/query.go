@@ -134,3 +134,25 @@ func (e expression) countsWrongSteps() bool {
 	}
 	return slices.ContainsFunc(e.parts, expression.countsWrongSteps)
 }
+
+// HoldsAfter reports whether the condition is certain to hold in a run with these violations, whatever the state of the
+// cluster.
+func (c Condition) HoldsAfter(violations []check.Violation) bool {
+	return c.root.isCertainly(true, &Situation{Violations: violations})
+}
+
+// isCertainly reports whether the situation's violations alone give the expression the wanted value.
+func (e expression) isCertainly(wanted bool, s *Situation) bool {
+	switch e.connective {
+	case connectiveNone:
+		isAboutViolations := Condition{root: e}.AboutSafety() && e.comparison.right.subject == nil
+		return isAboutViolations && e.eval(s, false).holds == wanted
+	case connectiveNot:
+		return e.parts[0].isCertainly(!wanted, s)
+	}
+	needsAllParts := (e.connective == connectiveAnd) == wanted
+	if needsAllParts {
+		return !slices.ContainsFunc(e.parts, func(part expression) bool { return !part.isCertainly(wanted, s) })
+	}
+	return slices.ContainsFunc(e.parts, func(part expression) bool { return part.isCertainly(wanted, s) })
+}

@@ -6,7 +6,7 @@ import "glassraft/core"
 // It needs no node and has only one twin, so it is much faster than a run, but a run must confirm the bug.
 //
 // If needsSnapshots is true, a failure to take a snapshot counts as a bug. Suspects doesn't compare states if the
-// checker's own run couldn't (Gaps.Uncompared). The checker must not be nil.
+// checker's own run couldn't (Gaps.Uncompared or SnapshotsDiffer). The checker must not be nil.
 func (m *Checker) Suspects(events []core.Event, needsSnapshots bool) bool {
 	reference, twin, retired := m.Create(), m.Create(), m.Create()
 	judge := newAnswerJudge()
@@ -23,7 +23,7 @@ func (m *Checker) Suspects(events []core.Event, needsSnapshots bool) bool {
 		if restoreOn(twin, snapshot) != nil || twin.LastApplied() != reference.LastApplied() {
 			return false
 		}
-		return m.uncompared || m.stateHash(twin) == m.stateHash(reference)
+		return m.uncompared || m.snapshotsDiffer || m.stateHash(twin) == m.stateHash(reference)
 	}
 	for _, e := range events {
 		var got, want answer

@@ -104,7 +104,7 @@ func (m *Checker) addTwin(machine fsm.StateMachine, appliedBefore core.Index) fi
 		}
 		fallthrough
 	default:
-		m.uncompared = true
+		m.snapshotsDiffer = true
 	}
 	return finding{}
 }

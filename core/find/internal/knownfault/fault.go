@@ -48,6 +48,9 @@ func All() []Fault {
 	return faults
 }
 
+// IsPanic reports whether the bug always shows as a panic.
+func (f Fault) IsPanic() bool { return f == EmptyChange || f == EntryInTerm0 || f == NoVoterLeft }
+
 var anchorReplacer = strings.NewReplacer(" ", "-", "'", "")
 
 func (f Fault) anchor() string { return anchorReplacer.Replace(strings.ToLower(string(f))) }

@@ -1,0 +1,202 @@
+package find
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/history"
+	"glassraft/core/internal/machine"
+	"glassraft/core/internal/stack"
+	"glassraft/core/script"
+	"glassraft/fsm"
+)
+
+// NeverAgain plays a script that Never has printed, with the world's Machine, State, Model and Retries. It fails the
+// test if the condition in the script's last line holds at any moment, so the test fails until the bug is fixed. If the
+// script doesn't end with an expect command, the condition is "not safe or any.panic != none". If the condition asks for
+// any violation, a panic fails the test too; see OrPanic. The world may omit Config, Nodes and Events.
+//
+// A fix can make commands impossible, such as the delivery of a message that is no longer sent. If the script ends with
+// an expect command, NeverAgain skips those and logs the first. Any other command that fails also fails the test.
+//
+// Like Never, it logs which checks were off or incomplete, and fails the test if it can't tell whether the bug is there:
+//
+//   - The condition could not have held.
+//   - One of the final expect commands has violated(P), and the world doesn't check the property P at all.
+//   - The script expects a wrong answer after a retried request, and World.Retries is not set.
+//   - World.State is not set, although the script's say line compares states, or although the condition is about safety
+//     and snapshots of the same index differ.
+//   - World.Machine is not set, although State, Model or Retries is, or although every request in the script is invalid
+//     for the built-in store.
+//
+// Otherwise it only logs the first request that the state machine rejects, because rejecting it may be the fix.
+func NeverAgain(t T, w World, text string) {
+	t.Helper()
+	file, err := script.Parse(unindented(text))
+	if err == nil {
+		err = cmp.Or(file.CheckVersion(), w.validateForScript(), w.checkMachine())
+	}
+	if err != nil {
+		t.Errorf("%v", err)
+		return
+	}
+	stated, properties := cutCondition(file)
+	c := mustParse(anyFailure)
+	if stated.Stated() {
+		c, _ = OrPanic(stated)
+	}
+	if len(file.Commands) == 0 {
+		t.Errorf("the script has no commands to play")
+		return
+	}
+	if slices.ContainsFunc(properties, check.Property.IsStepRule) {
+		// The scripts that Never prints omit check-steps if the bug shows without it.
+		file.Config.CheckSteps = file.Config.CheckSteps || w.Config.CheckSteps
+	}
+	properties = slices.DeleteFunc(properties, func(p check.Property) bool {
+		phrase, has := machineFailurePhrases[p]
+		return has && strings.Contains(text, phrase)
+	})
+	watched := watchedCondition{condition: c}
+	if err := cmp.Or(watched.checkPossible(), w.checkProperties(file.Config, properties)); err != nil {
+		t.Errorf("%v", err)
+		return
+	}
+	if stated.Stated() {
+		if skipped := removeImpossibleCommands(w.machine(), file); skipped != nil {
+			t.Logf("note: the run no longer goes as in the script, so impossible commands were skipped, first %v", skipped)
+		}
+	}
+	w.Requests = nil // Check all of the script's requests against the model, even those that aren't in Requests.
+	var events []core.Event
+	goal := watched.goal()
+	r, reached, err := playUntilGoal(w.machine(), file, func(r *Run) bool {
+		events = append(events, r.Event)
+		return goal(r)
+	}, triesFinal)
+	unchecked := cmp.Or(watched.checkTested(), w.checkRequests(file.Config, events))
+	switch {
+	case reached:
+		failure := cmp.Or(describeFailure(r), r.stuck().Reason) + onNewLines(panicStack(r))
+		t.Errorf("%v at event %d of the script. %s", c, r.Cluster.Events(), failure)
+	case err != nil:
+		t.Errorf("%v%s", err, onNewLines(stack.In(err)))
+	case r.Cluster.Events() == 0:
+		t.Errorf("the script has no events to play")
+	case unchecked != nil:
+		t.Errorf("%v", unchecked)
+	case w.lacksRetries(r, properties):
+		t.Errorf("the script's bug shows in a retried request, which is not checked: set World.Retries")
+	case w.Machine != nil && w.State == nil && strings.Contains(text, statePhrase):
+		t.Errorf("the script's bug shows in the replicas' states, which are not compared: set World.State")
+	case r.machine.SnapshotsDiffer() && c.AboutSafety():
+		t.Errorf("%v", errNeedsState)
+	default:
+		played := Result{Runs: 1, Coverage: Coverage{}}
+		w.addGaps(played.Coverage, r)
+		addRecoveryGap(played.Coverage, r)
+		for _, gap := range append(played.Gaps(), played.RecoveryGaps()...) {
+			t.Logf("note: %s", gap.Reason)
+		}
+		w.logRejection(t, file, r)
+	}
+}
+
+// lacksRetries reports whether a script's run has a retry, and expects a violation that only World.Retries would find
+// in it. Retries at the built-in store are always checked.
+func (w World) lacksRetries(r *Run, expected []check.Property) bool {
+	isAboutAnswers := slices.Contains(expected, check.ExactlyOnce) || slices.Contains(expected, check.Linearizability)
+	checksRetries := w.Machine == nil || w.Retries || r.Checker.JudgesAnswers()
+	return isAboutAnswers && !checksRetries && r.machine.HasRepeatedRequest()
+}
+
+// removeImpossibleCommands removes the commands that fail because the run goes differently than when the script was
+// written. It returns the error of the first, or nil.
+func removeImpossibleCommands(spec *machine.Spec, file *script.File) (first error) {
+	h, err := history.NewOf(file.Config, spec.Factory(), func() core.Observer { return check.New() })
+	if err != nil {
+		return nil // Playing the script reports it.
+	}
+	runner := newSilentRunner(h, file)
+	var possible []script.Command
+	for o, more := runner.Step(); more; o, more = runner.Step() {
+		isImpossible := isStaleEvent(o.Err) || errors.Is(o.Err, core.ErrNodeUp) || errors.Is(o.Err, core.ErrNodeNotPaused)
+		if o.Differs && isImpossible && o.Events == 0 {
+			first = cmp.Or(first, fmt.Errorf("line %d: %w", o.Command.Line, o.Err))
+		} else {
+			possible = append(possible, *o.Command)
+		}
+	}
+	file.Commands = possible
+	return first
+}
+
+// logRejection logs a note if the state machine rejected a request in a script's run.
+func (w World) logRejection(t T, file *script.File, r *Run) {
+	t.Helper()
+	hint := ""
+	if w.Machine == nil && file.Config.Machine == core.MachineKV {
+		// Only a run with World.Machine records the responses, so play the script again with fsm.KV as World.Machine.
+		builtIn := World{Machine: func() fsm.StateMachine { return fsm.NewKV() }}
+		r, _, _ = playUntilGoal(builtIn.machine(), file, func(*Run) bool { return false }, 1)
+		hint = "; World.Machine is not set"
+	}
+	if r == nil {
+		return
+	}
+	if request, response, found := r.machine.FirstRejected(); found {
+		t.Logf("note: the state machine rejected the request %q with %v%s", request, response, hint)
+	}
+}
+
+// machineFailurePhrases are in the say lines of the scripts that Never prints for a failure of Get or Apply. Such a
+// script expects a violation of the phrase's property, but needs neither Model nor Retries to show it.
+var machineFailurePhrases = map[check.Property]string{
+	check.Linearizability: "the state machine panicked in Get",
+	check.ExactlyOnce:     "cannot apply entry",
+}
+
+// statePhrase is in the say line of a script that Never prints for a bug that only World.State has shown.
+const statePhrase = " has the state "
+
+// unindented removes the indentation of a text's first line from all lines, because go test indents what it prints.
+func unindented(text string) string {
+	text = strings.TrimLeft(text, "\r\n")
+	indent := text[:len(text)-len(strings.TrimLeft(text, " \t"))]
+	return strings.TrimRight(strings.ReplaceAll(text[len(indent):], "\n"+indent, "\n"), " \t")
+}
+
+// cutCondition removes the commands that describe the failure: those at the end of a script, and those that expect a
+// panic on the way. It returns the condition of the final expect command, if there is one, and the properties that the
+// removed commands name.
+func cutCondition(file *script.File) (c script.Condition, properties []check.Property) {
+	isQuiet := func(command script.Command) bool {
+		_, is := command.Action.(script.Quiet)
+		return is
+	}
+	if n := len(file.Commands); n >= 2 && isQuiet(file.Commands[n-2]) { // Remove what writeQuietPhase added.
+		file.Commands = file.Commands[:n-2]
+	}
+	last := len(file.Commands) - 1
+	for i, command := range slices.Backward(file.Commands) {
+		expect, is := command.Action.(script.Expect)
+		if !is {
+			break
+		}
+		if i == last {
+			c = expect.Condition
+		}
+		properties = append(properties, propertiesIn(expect.Condition)...)
+		file.Commands = file.Commands[:i]
+	}
+	file.Commands = slices.DeleteFunc(file.Commands, func(command script.Command) bool {
+		text := command.Action.String()
+		return text == script.ExpectPanic || text == script.ExpectViolation
+	})
+	return c, properties
+}
