@@ -3,7 +3,7 @@
 #
 # The Job doesn't merge the results. When it has ended, run this in a pod that mounts the volume:
 #
-#   glassraft find -merge -complete /results/*.ndjson
+#   glassraft find -merge /results/*.ndjson
 #
 # The API server of Kubernetes 1.34 accepted this Job, but no pod has run, so the failure policy
 # has never been triggered.

@@ -11,8 +11,8 @@
 #   2  There are no result files, or one is unreadable or from another search.
 #   3  Nothing was found so far, but a shard is missing or unfinished.
 #
-# The array and a merge that depends on it were tried on Slurm 22.05, with one node. This script,
-# which adds -complete, has run only with a stand-in for sbatch.
+# The array and a merge that depends on it were tried on Slurm 22.05, with one node. This script
+# itself has run only with a stand-in for sbatch.
 set -eu
 
 shards=100              # FILL IN: the number of tasks
@@ -30,4 +30,4 @@ EOF
 
 # On some sites, sbatch prints the cluster's name after the job's ID.
 sbatch --job-name=find-merge --output=find-merge.out --dependency="afterany:${job%%;*}" \
-  --wrap 'glassraft find -merge -complete results-*.ndjson'
+  --wrap 'glassraft find -merge results-*.ndjson'

@@ -48,7 +48,8 @@ func worldAfter(h *history.History) find.World {
 }
 
 // searchRuns tries one shard of the random continuations of h, until a run meets the condition. args has the form
-// "SHARD SHARDS RUNS CONDITION". For a match, it returns "SEED EVENTS" (see find.Found). Otherwise it returns "", or
+// "SHARD SHARDS RUNS CONDITION". For a match, it returns "SEED EVENTS" (see find.Found). If only a panic counts (see
+// find.OrPanic), it returns "panic SEED EVENTS CONDITION", with the extended condition. Otherwise it returns "", or
 // "gap RUNS REASON" if a check was off or undecided in that many runs (see find.Gap).
 func searchRuns(args string, h *history.History, onProgress func(run int)) (string, error) {
 	s := find.Search{World: worldAfter(h), Workers: 1, Progress: func(r find.Result) { onProgress(r.Done) }}
@@ -58,11 +59,14 @@ func searchRuns(args string, h *history.History, onProgress func(run int)) (stri
 	}
 	s.Goals = []find.Goal{find.When(condition)}
 	result, err := s.Run(context.Background(), find.Result{})
+	orPanic, panicsCount := find.OrPanic(condition)
 	switch gaps, stepGaps := result.Gaps(), result.StepGaps(); {
 	case err != nil:
 		return "", err
 	case result.Found[0].Seed != 0:
 		return fmt.Sprint(result.Found[0].Seed, " ", result.Found[0].Events), nil
+	case panicsCount && result.Panicked.Seed != 0:
+		return fmt.Sprintf("panic %d %d %v", result.Panicked.Seed, result.Panicked.Events, orPanic), nil
 	case len(gaps) > 0 && condition.AboutSafety(): // All runs of one search have the same kind of gap.
 		return fmt.Sprint("gap ", gaps[0].Runs, " ", say.Shown(gaps[0].Reason)), nil
 	case len(stepGaps) > 0 && condition.AboutSteps():

@@ -1,12 +1,15 @@
 package main
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
 	"glassraft/core/find"
+	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
@@ -154,4 +157,25 @@ func TestThePagesRunsStayShort(t *testing.T) {
 		require.NoError(t, w.Play(seed+1, func(r *find.Run) bool { events = r.Cluster.Events(); return true }))
 		require.LessOrEqual(t, events, len(h.Events())+w.Events, "run %d", seed+1)
 	}
+}
+
+func TestAPanicIsTheFindingOfASearchForAnyViolation(t *testing.T) {
+	t.Parallel()
+	m := page(t)
+	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\npropose-conf-change 1 r1\n"))
+	var job search.Job
+	tasks := job.Find("not safe", m.Session.History().At(), script.Save(m.Session.History()), 2).Tasks
+	var next *browser.StartSearch
+	for i, task := range tasks {
+		fewRuns := strings.Replace(string(task), fmt.Sprint(search.RunsMax), "4", 1)
+		answer, err := runSearchTask([]byte(fewRuns), func(int) {})
+		require.NoError(t, err)
+		require.Nil(t, next, "another worker may still find a violation")
+		next, _, err = job.Finish(search.Result{Worker: i, Answer: string(answer)})
+		require.NoError(t, err)
+	}
+	require.Equal(t, "not safe or any.panic != none", job.Condition)
+	events, err := runSearchTask(next.Tasks[0], nil)
+	require.NoError(t, err)
+	require.NoError(t, m.Session.Load(m.Session.Script()+string(events)+script.ExpectPanic))
 }

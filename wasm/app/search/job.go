@@ -50,6 +50,8 @@ type Job struct {
 
 	unchecked int    // the number of runs in which a check was disabled or inconclusive
 	reason    string // which check that was, and why
+	// panicked is the first run with a panic, as "RUN EVENTS CONDITION", or "". It is the result if there is no other.
+	panicked string
 }
 
 // shard is the progress of one worker while Searching.
@@ -112,6 +114,12 @@ func (m *Job) Finish(msg Result) (work *browser.StartSearch, found *string, err 
 			m.addUnchecked(gap)
 			s.found = ""
 		}
+		if run, is := strings.CutPrefix(msg.Answer, "panic "); is {
+			if m.panicked == "" || runNumber(run) < runNumber(m.panicked) {
+				m.panicked = run
+			}
+			s.found = ""
+		}
 		if run := runNumber(s.found); run > 0 {
 			s.done = run
 		}
@@ -151,6 +159,10 @@ func (m *Job) advance() *browser.StartSearch {
 		if s.found != "" && (best == "" || runNumber(s.found) < runNumber(best)) {
 			best = s.found
 		}
+	}
+	if best == "" && m.panicked != "" && m.exhausted() {
+		words := strings.SplitN(m.panicked, " ", 3)
+		best, m.Condition = words[0]+" "+words[1], words[2]
 	}
 	if best == "" || slices.ContainsFunc(m.shards, func(s shard) bool { return s.done < runNumber(best) }) {
 		return nil

@@ -35,6 +35,12 @@ func (f *findCommand) explore(ctx context.Context) error {
 	result, err := small.Explore(ctx, find.When(f.conditions[0]), f.exhaustive.depth, func(r find.Explored) {
 		fmt.Fprintf(f.stderr, "%s: %s\n", english.Count(r.Depth, "event"), english.Count(r.States, "state"))
 	})
+	foundNothing := result.Witness == nil && err == nil && ctx.Err() == nil
+	if orPanic, counts := find.OrPanic(f.conditions[0]); counts && foundNothing && result.HasPanic {
+		fmt.Fprintf(f.stderr, "%v: no violation was found, but a node panics\n", f.conditions[0])
+		f.conditions[0] = orPanic
+		result, err = small.Explore(ctx, find.When(orPanic), f.exhaustive.depth, nil)
+	}
 	gaps := result.Gap.Runs > 0 && f.conditions[0].AboutSafety()
 	if gaps {
 		fmt.Fprintf(f.stderr, "note: %v\n", result.Gap)

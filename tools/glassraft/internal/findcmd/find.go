@@ -47,6 +47,7 @@ const findDetails = `
 CONDITION has the same syntax as in the script commands "expect" and "run until". For the reference, run
 "glassraft play -language conditions". find prints the run as a script that ends by checking the condition. You can play it
 with glassraft play or in the web app. If you give several conditions, find looks for a separate run for each.
+If a condition asks for any safety violation, as "not safe" does, and there is none, a run with a panic counts as found.
 
 With -challenge, find takes no condition. It tries every sequence of the challenge's moves and prints a shortest solution.
 If it finds none, it says how far it got and whether the search was exhaustive.
@@ -58,8 +59,8 @@ The runs are numbered, and a run with a given number is always the same, however
 you interrupt the search. If a safety check was turned off or inconclusive in some runs, find prints a note.
 
 Exit status: like a test, and unlike grep, find fails if it finds something. The status is 0 if no run was found, 1 if one was
-found, 2 if the command line or a file is invalid or the search failed, and 130 after an interrupt. With -merge -complete,
-it is 3 if no run was found and a shard is missing or unfinished.
+found, 2 if the command line or a file is invalid or the search failed, and 130 after an interrupt. With -merge, it is 3 if no
+run was found and a shard is missing, unfinished or has to be searched again.
 `
 
 // Upper limits of the flags -runs, -cores and -shard. They are far above any practical value.
@@ -109,7 +110,7 @@ func prepareFind(flags *flag.FlagSet) cli.RunFunc {
 	f.exhaustive.register(flags)
 	challenge := flags.String("challenge", "", "solve the challenge in this `file`, or the built-in challenge with this name; -depth then limits the number of moves")
 	merge := flags.Bool("merge", false, "instead of searching, merge the files of saved results that you pass as arguments")
-	complete := flags.Bool("complete", false, "with -merge: exit with status 3 if no run was found and a shard is missing or unfinished")
+	complete := flags.Bool("complete", true, "with -merge: exit with status 3 if no run was found and a shard is missing or unfinished; use -complete=false to watch the progress of a search")
 	return func(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		f.stdout, f.stderr = stdout, stderr
 		switch {
@@ -117,7 +118,7 @@ func prepareFind(flags *flag.FlagSet) cli.RunFunc {
 			return cli.UsageError("-merge takes files, and no flag other than -page and -complete")
 		case *merge:
 			return f.merge(args, *complete)
-		case *complete:
+		case isSet(flags, "complete"):
 			return cli.UsageError("-complete needs -merge")
 		case *challenge == "":
 			return f.searchFor(ctx, args, flags)
@@ -126,6 +127,12 @@ func prepareFind(flags *flag.FlagSet) cli.RunFunc {
 		}
 		return f.solve(ctx, *challenge)
 	}
+}
+
+// isSet reports whether the command line sets a flag.
+func isSet(flags *flag.FlagSet, name string) (is bool) {
+	flags.Visit(func(set *flag.Flag) { is = is || set.Name == name })
+	return is
 }
 
 // hasOtherFlags reports whether the command line sets a flag that is not one of these.

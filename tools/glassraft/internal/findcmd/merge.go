@@ -71,7 +71,7 @@ func (f *findCommand) combineShards(first shardResults, shards map[int]shardResu
 		total.Seconds = max(total.Seconds, r.Seconds) // the shards ran at the same time
 		find.Coverage(total.Coverage).Add(r.Coverage)
 		for i, each := range r.Found {
-			if each.toFound().Better(total.Found[i].toFound(), r.Shortest) {
+			if each.isBetter(total.Found[i], r.Shortest) {
 				total.Found[i] = each
 			}
 		}

@@ -74,7 +74,11 @@ func (f *findCommand) shrink(ctx context.Context, list []foundRun, bar *cli.Prog
 		if each.Seed == 0 {
 			continue
 		}
-		w, failed := f.world.ShrinkContext(ctx, find.When(f.conditions[i]), each.toFound(), func(events int) {
+		c := f.conditions[i]
+		if each.Panic {
+			c, _ = find.OrPanic(c)
+		}
+		w, failed := f.world.ShrinkContext(ctx, find.When(c), each.toFound(), func(events int) {
 			bar.Update("run %d, shrunk from %d events to %d", each.Seed, each.Events, min(events, each.Events))
 		})
 		if failed != nil && hasEarlierVerdict(each.Script) {
@@ -84,7 +88,7 @@ func (f *findCommand) shrink(ctx context.Context, list []foundRun, bar *cli.Prog
 			err = errors.Join(err, fmt.Errorf("run %d: %w", each.Seed, failed))
 			continue
 		}
-		list[i].Script = w.ScriptContext(ctx, f.conditions[i])
+		list[i].Script = w.ScriptContext(ctx, c)
 	}
 	return err
 }

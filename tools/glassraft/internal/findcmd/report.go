@@ -17,7 +17,8 @@ import (
 )
 
 // report prints the scripts of the runs that were found, and a summary to stderr. It returns
-// cli.ErrReported if there are any, which leads to exit status 1.
+// cli.ErrReported if there are any, which leads to exit status 1. Otherwise it returns cli.ErrUndecided if the
+// search must be repeated.
 func (f *findCommand) report(r shardResults) error {
 	rate := ""
 	if r.Seconds > 0 {
@@ -43,11 +44,17 @@ func (f *findCommand) report(r shardResults) error {
 	}
 	known := r.progress().KnownFaults()
 	f.reportKnownFaults(known, r.Runs)
-	found, printed := false, false
+	found, printed, undecided := false, false, false
+	unexamined := r.progress().UnexaminedPanics()
 	for i, each := range r.Found {
 		switch {
 		case each.Seed == 0 && r.Finished && r.Runs == 0:
 			fmt.Fprintf(f.stderr, "%s: not searched, because this shard has no runs\n", r.Conditions[i])
+			continue
+		case each.Seed == 0 && r.Finished && unexamined > 0 && extendsToPanics(r.Conditions[i]):
+			fmt.Fprintf(f.stderr, "%s: undecided, because a node panicked in %s that an earlier release only counted; search again, with new files for -save\n",
+				r.Conditions[i], english.Count(unexamined, "run"))
+			undecided = true
 			continue
 		case each.Seed == 0 && r.Finished:
 			safetyHasGaps := len(gaps) > 0 && isAboutSafety(r.Conditions[i])
@@ -64,7 +71,11 @@ func (f *findCommand) report(r shardResults) error {
 			continue
 		}
 		found = true
-		fmt.Fprintf(f.stderr, "%s: in run %d after %s\n", r.Conditions[i], each.Seed, english.Count(each.Events, "event"))
+		where := "in run"
+		if each.Panic {
+			where = "no violation was found, but a node panics in run"
+		}
+		fmt.Fprintf(f.stderr, "%s: %s %d after %s\n", r.Conditions[i], where, each.Seed, english.Count(each.Events, "event"))
 		if each.Events == len(f.world.Begin) {
 			fmt.Fprintf(f.stderr, "note: this holds from the start, at the end of %s\n", f.from)
 		}
@@ -90,8 +101,11 @@ func (f *findCommand) report(r shardResults) error {
 			fmt.Fprintf(f.stderr, "%s\n", address)
 		}
 	}
-	if found {
+	switch {
+	case found:
 		return cli.ErrReported
+	case undecided:
+		return cli.ErrUndecided
 	}
 	return nil
 }
@@ -133,6 +147,13 @@ func isAboutSafety(condition string) bool {
 func isAboutSteps(condition string) bool {
 	c, err := script.ParseCondition(condition)
 	return err != nil || c.AboutSteps()
+}
+
+// extendsToPanics reports whether a panic is a finding for a condition that doesn't ask for one; see find.OrPanic.
+func extendsToPanics(condition string) bool {
+	c, err := script.ParseCondition(condition)
+	extended, _ := find.OrPanic(c)
+	return err == nil && extended.String() != c.String()
 }
 
 func isAboutRecovery(condition string) bool {

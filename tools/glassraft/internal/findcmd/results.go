@@ -50,6 +50,16 @@ type foundRun struct {
 	Seed   uint64 `json:"seed"`             // the run's seed; 0 if no run was found
 	Events int    `json:"events"`           // number of events until the condition held
 	Script string `json:"script,omitempty"` // the shrunk run
+	// Panic is true if the condition asks for any violation and has not held, but a node panicked in this run.
+	Panic bool `json:"panic,omitempty"`
+}
+
+// isBetter is like find.Found.Better, but a run in which the condition held beats one that only panicked.
+func (r foundRun) isBetter(than foundRun, shortest bool) bool {
+	if r.Seed != 0 && than.Seed != 0 && r.Panic != than.Panic {
+		return than.Panic
+	}
+	return r.toFound().Better(than.toFound(), shortest)
 }
 
 func (r foundRun) toFound() find.Found { return find.Found{Seed: r.Seed, Events: r.Events} }
@@ -59,7 +69,11 @@ func (r shardResults) progress() find.Result {
 	from := find.Result{Done: r.Done, Runs: r.Runs, Events: r.Events, Coverage: r.Coverage}
 	if from.Coverage != nil {
 		for _, each := range r.Found {
-			from.Found = append(from.Found, each.toFound())
+			found := each.toFound()
+			if each.Panic { // The search for the condition itself goes on.
+				from.Panicked, found = found, find.Found{}
+			}
+			from.Found = append(from.Found, found)
 		}
 	}
 	return from
@@ -68,8 +82,12 @@ func (r shardResults) progress() find.Result {
 func (r *shardResults) setProgress(from find.Result, seconds float64) {
 	r.Done, r.Runs, r.Events, r.Coverage, r.Seconds = from.Done, from.Runs, from.Events, from.Coverage, seconds
 	for i, each := range from.Found {
+		isPanic := each.Seed == 0 && from.Panicked.Seed != 0 && extendsToPanics(r.Conditions[i])
+		if isPanic {
+			each = from.Panicked
+		}
 		if r.Found[i].Seed != each.Seed {
-			r.Found[i] = foundRun{Seed: each.Seed, Events: each.Events}
+			r.Found[i] = foundRun{Seed: each.Seed, Events: each.Events, Panic: isPanic}
 		}
 	}
 }

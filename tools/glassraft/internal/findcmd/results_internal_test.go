@@ -96,7 +96,7 @@ func TestFindSeesAConditionThatHoldsFromTheStart(t *testing.T) {
 	require.Contains(t, errs, "note: this holds from the start, at the end of ")
 }
 
-func TestMergeWithCompleteNeedsEveryShard(t *testing.T) {
+func TestMergeNeedsEveryShard(t *testing.T) {
 	t.Parallel()
 	shard := func(number int, finished bool, run foundRun) string {
 		r := shardResults{Version: resultsVersion, Conditions: []string{"up = 3"}, Shards: 2, Shard: number, Finished: finished, Found: []foundRun{run}}
@@ -106,18 +106,18 @@ func TestMergeWithCompleteNeedsEveryShard(t *testing.T) {
 	}
 	first := shard(0, true, foundRun{})
 	for name, row := range map[string]struct {
-		files           []string
-		plain, complete int
+		files              []string
+		watching, complete int
 	}{
 		"all shards":                {[]string{first, shard(1, true, foundRun{})}, cli.StatusOK, cli.StatusOK},
 		"a missing shard":           {[]string{first}, cli.StatusOK, cli.StatusUndecided},
 		"an unfinished shard":       {[]string{first, shard(1, false, foundRun{})}, cli.StatusOK, cli.StatusUndecided},
 		"a run and a missing shard": {[]string{shard(1, true, foundRun{Seed: 2, Events: 1})}, cli.StatusFailed, cli.StatusFailed},
 	} {
-		status, _, errs := found(t, append([]string{"-merge"}, row.files...)...)
-		require.Equal(t, row.plain, status, "%s: %s", name, errs)
-		status, _, errs = found(t, append([]string{"-merge", "-complete"}, row.files...)...)
-		require.Equal(t, row.complete, status, "%s: %s", name, errs)
+		for flags, want := range map[string]int{"-merge": row.complete, "-merge -complete": row.complete, "-merge -complete=false": row.watching} {
+			status, _, errs := found(t, append(strings.Fields(flags), row.files...)...)
+			require.Equal(t, want, status, "%s, %s: %s", name, flags, errs)
+		}
 	}
 	status, _, errs := found(t, "-complete", "not safe")
 	require.Equal(t, cli.StatusUsage, status)
