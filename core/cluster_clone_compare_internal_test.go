@@ -126,6 +126,11 @@ func (w *walker) walk(path string, a, b reflect.Value) {
 			w.report(path, "shares its array")
 		}
 		return
+	case a.Type() == reflect.TypeFor[map[string]*strings.Builder](): // the store's buffers for appends are not part of the state
+		if !b.IsNil() && a.Pointer() == b.Pointer() {
+			w.report(path, "shares its map")
+		}
+		return
 	case immutable[a.Type()] != nil:
 		if !immutable[a.Type()](a, b) {
 			w.report(path, "%v became %v", a, b)

@@ -15,7 +15,7 @@ func TestCloneIsInTheSameState(t *testing.T) {
 	t.Parallel()
 	kv := filled(t)
 	clone := kv.Clone().(*fsm.KV)
-	require.Equal(t, kv, clone)
+	require.Equal(t, kv.WithoutBuffers(), clone.WithoutBuffers())
 	require.Equal(t, snapshot(t, kv), snapshot(t, clone))
 	fields := reflect.ValueOf(kv).Elem()
 	for i := range fields.NumField() {
@@ -44,7 +44,7 @@ func TestCloneAndOriginalGoTheirOwnWays(t *testing.T) {
 		}
 		for i, kv := range both {
 			want := replayed(t, append(before[:len(before):len(before)], after[i]...))
-			require.Equal(t, want, kv)
+			require.Equal(t, want.WithoutBuffers(), kv.WithoutBuffers())
 		}
 	})
 }

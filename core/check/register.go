@@ -45,6 +45,8 @@ type register struct {
 	// order is the order of the operations if isLinearizable has found one. nil stands for endMarker.
 	order []*keyOperation
 
+	appended strings.Builder // see concat
+
 	stepsLeft int
 	// wildcard is an operation that may have any answer except those in excluded. If the
 	// search finds an order, wildcardAnswer is the operation's answer in that order. wildcard
@@ -228,7 +230,7 @@ func (r *register) apply(v registerValue, input, output any) (bool, registerValu
 	case output == nil:
 		return r.applyInDoubt(v, a.command)
 	}
-	answer, next := v.execute(a.command)
+	answer, next := v.execute(a.command, &r.appended)
 	next.unread = v.unread && a.command.Verb == fsm.Append && answer.Status == fsm.StatusOK
 	recorded := output.(core.Response)
 	switch {
@@ -259,7 +261,7 @@ func (r *register) applyInDoubt(v registerValue, c fsm.Command) (bool, registerV
 	if overwritesUnread || swapsUnobserved {
 		return false, v
 	}
-	_, next := v.execute(c)
+	_, next := v.execute(c, &r.appended)
 	if next == v || !r.isUseful(v, next) {
 		return false, v
 	}
@@ -282,8 +284,8 @@ func (r *register) isUseful(before, after registerValue) bool {
 }
 
 // execute does what fsm.KV does to one key. Errors have no text here, because only their status is
-// compared.
-func (v registerValue) execute(c fsm.Command) (core.Response, registerValue) {
+// compared. appended is the buffer for concat.
+func (v registerValue) execute(c fsm.Command, appended *strings.Builder) (core.Response, registerValue) {
 	switch c.Verb {
 	case fsm.Set:
 		return core.Response{Status: fsm.StatusOK}, registerValue{text: c.Value, found: true, unread: v.unread}
@@ -294,7 +296,7 @@ func (v registerValue) execute(c fsm.Command) (core.Response, registerValue) {
 		if len(v.text)+len(c.Value) > fsm.ValueBytesMax {
 			return core.Response{Status: fsm.StatusError}, v
 		}
-		return core.Response{Status: fsm.StatusOK}, registerValue{text: v.text + c.Value, found: true, unread: v.unread}
+		return core.Response{Status: fsm.StatusOK}, registerValue{text: concat(appended, v.text, c.Value), found: true, unread: v.unread}
 	}
 	if !v.found {
 		return core.Response{Status: fsm.StatusNotFound}, v
@@ -309,4 +311,15 @@ func (v registerValue) execute(c fsm.Command) (core.Response, registerValue) {
 		return core.Response{Status: fsm.StatusOK}, registerValue{text: c.Value, found: true, unread: v.unread}
 	}
 	return core.Response{Status: fsm.StatusValue, Value: v.text}, v
+}
+
+// concat returns text + suffix. porcupine keeps every state, so the results of consecutive appends share one buffer.
+func concat(buffer *strings.Builder, text, suffix string) string {
+	if buffer.String() != text {
+		buffer.Reset()
+		buffer.Grow(len(text) + len(suffix))
+		buffer.WriteString(text)
+	}
+	buffer.WriteString(suffix)
+	return buffer.String()
 }

@@ -25,7 +25,7 @@ func anyAccesses(t *rapid.T) []keyOperation {
 		a.command = fsm.Command{Verb: verbs.Draw(t, "verb"), Key: "x", Value: texts.Draw(t, "value"), Old: texts.Draw(t, "old")}
 		a.operation = &operation{outcome: core.Answered, call: int64(10*i+50) - rapid.Int64Range(0, 35).Draw(t, "early")}
 		a.returned = int64(10*i+50) + rapid.Int64Range(1, 35).Draw(t, "late")
-		a.response, v = v.execute(a.command)
+		a.response, v = v.execute(a.command, new(strings.Builder))
 		switch rapid.IntRange(0, 9).Draw(t, "fate") {
 		case 0:
 			a.response = core.Response{Status: fsm.StatusValue, Value: texts.Draw(t, "answer")}
@@ -68,7 +68,7 @@ func TestUnseenValuesNeedNoText(t *testing.T) {
 func TestAnAppendMayFillAValueExactly(t *testing.T) {
 	v := registerValue{found: true, text: strings.Repeat("a", fsm.ValueBytesMax-1)}
 	for value, want := range map[string]fsm.Status{"b": fsm.StatusOK, "bc": fsm.StatusError} {
-		answer, _ := v.execute(fsm.Command{Verb: fsm.Append, Value: value})
+		answer, _ := v.execute(fsm.Command{Verb: fsm.Append, Value: value}, new(strings.Builder))
 		require.Equal(t, want, answer.Status, value)
 	}
 }

@@ -2,6 +2,7 @@ package check
 
 import (
 	"slices"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/fsm"
@@ -65,7 +66,7 @@ func (w window) shrink(attempts, requests []keyOperation, order []*keyOperation)
 			break
 		}
 		if a.outcome != core.Answered || a.response.Status != fsm.StatusError {
-			_, rest.value = rest.value.execute(a.command)
+			_, rest.value = rest.value.execute(a.command, new(strings.Builder))
 		}
 		dropped[a.requestID()] = true
 	}
