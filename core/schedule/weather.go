@@ -47,12 +47,15 @@ func ParseHostility(s string) (Hostility, error) {
 //
 // Rough and cruel weather override what the user does: if the user crashes a node that should be up, the node is
 // restarted. The same goes for cut links, pauses, and clock and disk speeds. The weather doesn't release held messages.
-// It leaves the settings of individual links alone, except when it changes the default link settings, which resets
-// every link.
+// It leaves the settings of individual links alone, except when it changes the default link settings without
+// KeepsLinks, which resets every link.
 type Weather struct {
 	Hostility Hostility
 	Seed      uint64    // seeds the faults; everything else depends on the cluster's seed
 	Until     core.Time // the virtual time at which the faults end
+	// KeepsLinks adds the message faults to core.Cluster.ChosenLink instead of to the cluster's first link settings. Even
+	// calm weather then removes the faults that an earlier weather has added in this way.
+	KeepsLinks bool
 }
 
 // faultInterval is the weather's time step: the weather is constant within each interval. An interval is about as long
@@ -199,15 +202,19 @@ func (w Weather) nextChange(c *core.Cluster, first dueEvent) (core.Time, bool) {
 // reconcile returns an event that brings the cluster closer to what the weather prescribes
 // for the time t, or nil if nothing differs.
 func (w Weather) reconcile(c *core.Cluster, t core.Time) core.Event {
-	if w.Hostility == Calm {
+	if w.Hostility == Calm && !w.KeepsLinks {
 		return nil
 	}
 	effective, interval := w, uint64(t/faultInterval)
 	if t >= w.Until {
 		effective.Hostility = Calm
 	}
-	if link := effective.linkSettings(c.Config().Link); c.UsualLink() != link {
-		return core.SetLink{Link: link}
+	base := c.Config().Link
+	if w.KeepsLinks {
+		base = c.ChosenLink()
+	}
+	if link := effective.linkSettings(base); c.UsualLink() != link {
+		return core.SetLink{Link: link, ByWeather: w.KeepsLinks}
 	}
 	if w.Hostility < Rough {
 		return nil // this weather doesn't control crashes and cuts

@@ -25,7 +25,7 @@ func TestCompletion(t *testing.T) {
 		{"config seed=1 wri", 14, []string{"write-min-us=", "write-max-us="}},
 		{"add-nodes 3 vot", 12, []string{"voters="}},
 		{"crash 1 ", 8, []string{"how=", "keep="}},
-		{"hostility ", 10, []string{"for=", "seed=", "compact-after=", "calm", "lossy", "rough", "cruel"}},
+		{"hostility ", 10, []string{"for=", "seed=", "compact-after=", "keep-links=", "calm", "lossy", "rough", "cruel"}},
 		{"run u", 4, []string{"until"}},
 		{"run until lea", 10, []string{"leader", "leaders", "leader."}},
 		{"expect S1.com", 7, []string{"S1.commit"}},

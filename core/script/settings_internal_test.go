@@ -18,7 +18,7 @@ func TestHostilityIsToldToTheSchedule(t *testing.T) {
 		"hostility rough":                                 {Weather: schedule.Weather{Hostility: schedule.Rough, Seed: 9, Until: now + WithinUsual}},
 		"hostility cruel for=2s":                          {Weather: schedule.Weather{Hostility: schedule.Cruel, Seed: 9, Until: now + 2000*core.Millisecond}},
 		"hostility lossy seed=7":                          {Weather: schedule.Weather{Hostility: schedule.Lossy, Seed: 7, Until: now + WithinUsual}},
-		"hostility calm compact-after=20":                 {Weather: schedule.Weather{Seed: 9, Until: now + WithinUsual}, CompactAfter: 20},
+		"hostility calm compact-after=20":                 {Weather: schedule.Weather{Seed: 9, Until: now + WithinUsual, KeepsLinks: true}, CompactAfter: 20},
 		"hostility rough for=1.5s compact-after=3 seed=8": {Weather: schedule.Weather{Hostility: schedule.Rough, Seed: 8, Until: now + 1500*core.Millisecond}, CompactAfter: 3},
 	} {
 		f, err := Parse("glassraft 1\nconfig seed=9\nadd-nodes 1 voters=(1)\nrun for 300ms\n" + line + "\n")

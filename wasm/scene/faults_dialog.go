@@ -17,7 +17,7 @@ import (
 type faultsForm struct {
 	*ui.Builder
 	dialog   *dialog.Dialog
-	isRandom bool // random faults are selected; they override the network settings
+	isRandom bool // random faults are selected
 }
 
 func drawFaultsDialog(b *ui.Builder, m *app.Model) {
@@ -38,12 +38,12 @@ func drawFaultsDialog(b *ui.Builder, m *app.Model) {
 
 func (f faultsForm) drawNetwork() {
 	row := f.section("card", "Latency", "Elections need a round trip within the election timeout.")
-	f.number(row, "latency-min", say.ShownAs("between two numbers", "to"), f.isRandom)
-	f.number(row, "latency-max", say.ShownAs("after a field", "ms"), f.isRandom)
+	f.number(row, "latency-min", say.ShownAs("between two numbers", "to"), false)
+	f.number(row, "latency-max", say.ShownAs("after a field", "ms"), false)
 	shares := f.Add("card", "faults.shares", "div", "class", "shares")
-	f.number(f.section(shares, "Messages lost", ""), "loss", "%", f.isRandom)
-	f.number(f.section(shares, "Duplicated", ""), "duplicate", "%", f.isRandom)
-	f.number(f.section(shares, "Out of order", ""), "reorder", "%", f.isRandom)
+	f.number(f.section(shares, "Messages lost", ""), "loss", "%", false)
+	f.number(f.section(shares, "Duplicated", ""), "duplicate", "%", false)
+	f.number(f.section(shares, "Out of order", ""), "reorder", "%", false)
 }
 
 // drawLevel draws the buttons that choose the level of random faults. On a touch screen, the selected button gets the

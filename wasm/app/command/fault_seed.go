@@ -14,7 +14,7 @@ const (
 // FaultSeed chooses the seed for random faults that start now. For the Rough level, it looks for the first seed that
 // causes a crash or a partition within firstFaultWithin, so that the user soon sees a fault. Other levels get seed 1.
 func FaultSeed(c *core.Cluster, level schedule.Hostility, duration core.Time) uint64 {
-	w := schedule.Weather{Hostility: level, Seed: 1, Until: c.Now() + duration}
+	w := schedule.Weather{Hostility: level, Seed: 1, Until: c.Now() + duration, KeepsLinks: true}
 	for level == schedule.Rough && w.Seed < seedsMax && !hasEarlyFault(c, w) {
 		w.Seed++
 	}

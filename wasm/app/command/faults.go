@@ -40,9 +40,9 @@ func (m *Model) faultActions() []action.Action {
 			Commands: m.setFaultsAndClients,
 		},
 		{
-			ID: action.EndFaults, Label: "End the faults", Help: "End the random faults, and give the network its usual settings",
+			ID: action.EndFaults, Label: "End the faults", Help: "End the random faults or, if there are none, give the network its usual settings",
 			Enabled: func() bool {
-				return m.HasRandomFaults() || m.baseLink() != m.linkAfterFaults()
+				return m.HasRandomFaults() || m.session.History().Cluster().UsualLink() != m.linkAfterFaults()
 			},
 			Commands: m.endFaults,
 		},
@@ -52,19 +52,22 @@ func (m *Model) faultActions() []action.Action {
 // linkAfterFaults returns the default link settings that endFaults restores. They are the run's initial settings,
 // except that a latency or a loss rate that is lower now stays lower.
 func (m *Model) linkAfterFaults() core.Link {
-	link, now := m.session.History().Config().Link, m.session.History().Cluster().UsualLink()
+	link, now := m.session.History().Config().Link, m.baseLink()
 	link.LatencyMin = min(link.LatencyMin, now.LatencyMin)
 	link.LatencyMax = min(link.LatencyMax, now.LatencyMax)
 	link.Loss = min(link.Loss, now.Loss)
 	return link
 }
 
-// endFaults ends the random faults, and restores the settings of linkAfterFaults. A link that is faster than those
-// settings keeps its latency.
+// endFaults ends the random faults. If there are none, it restores the settings of linkAfterFaults. A link that is faster
+// than those settings keeps its latency.
 func (m *Model) endFaults(action.Values) ([]script.Action, error) {
 	c, usual := m.session.History().Cluster(), m.linkAfterFaults()
+	if m.HasRandomFaults() || c.UsualLink() != c.ChosenLink() {
+		usual = m.baseLink()
+	}
 	commands, err := m.repairCommands(usual)
-	isReset := c.UsualLink() != usual // Changing the default link settings also resets every custom link.
+	isReset := c.ChosenLink() != usual // Changing the default link settings also resets every custom link.
 	for _, id := range c.LinksApart() {
 		own, _, _ := c.Link(id) // Both nodes exist.
 		if isReset && own.LatencyMax < usual.LatencyMax {
@@ -130,35 +133,44 @@ func (m *Model) clientTimeout() core.Time {
 }
 
 func (m *Model) setFaults(v action.Values) ([]script.Action, error) {
-	if v["level"] == NoRandomFaults {
-		return m.setNetwork(v)
-	}
-	if v["level"] == m.hostility().String() && v["for"] == m.faultSeconds() {
-		return nil, nil // Starting the faults again would change their seed and their end.
-	}
-	level, levelErr := schedule.ParseHostility(v["level"])
-	duration, durationErr := action.ParseAmount(v, "for", action.TimeUnits(second), second/10, faultTimeMax)
-	faults := script.SetWeather{Hostility: level, For: duration, CompactAfter: m.session.Weather().CompactAfter}
-	if err := cmp.Or(levelErr, durationErr); err != nil {
-		return nil, err
-	}
-	faults.Seed = FaultSeed(m.session.History().Cluster(), level, duration)
-	return []script.Action{faults}, nil
-}
-
-// setNetwork ends the random faults, and applies the fields that the user has edited to every link. A custom link keeps
-// its own values for the other fields.
-func (m *Model) setNetwork(v action.Values) ([]script.Action, error) {
-	c, shown := m.session.History().Cluster(), linkValues(m.baseLink())
-	usual, err := editLink(m.baseLink(), shown, v)
+	usual, err := editLink(m.baseLink(), linkValues(m.baseLink()), v)
 	if err != nil {
 		return nil, err
 	}
-	commands, err := m.repairCommands(usual)
-	if c.UsualLink() == usual {
-		return commands, err
+	if v["level"] == NoRandomFaults {
+		commands, err := m.repairCommands(usual)
+		return append(commands, m.keepCustomLinks(usual, v)...), err
 	}
-	for _, id := range c.LinksApart() { // Changing the default settings resets the custom links, so set them again.
+	faults := script.SetWeather{CompactAfter: m.session.Weather().CompactAfter, KeepsLinks: true}
+	if v["level"] == m.hostility().String() && v["for"] == m.faultSeconds() {
+		if usual == m.baseLink() {
+			return nil, nil
+		}
+		running := m.session.Weather().Weather // Starting the faults afresh would change their seed and their end.
+		faults.Hostility, faults.Seed, faults.For = running.Hostility, running.Seed, running.Until-m.session.Frame.Now
+	} else {
+		level, levelErr := schedule.ParseHostility(v["level"])
+		duration, durationErr := action.ParseAmount(v, "for", action.TimeUnits(second), second/10, faultTimeMax)
+		if err := cmp.Or(levelErr, durationErr); err != nil {
+			return nil, err
+		}
+		faults.Hostility, faults.Seed, faults.For = level, FaultSeed(m.session.History().Cluster(), level, duration), duration
+	}
+	var commands []script.Action
+	if m.session.History().Cluster().ChosenLink() != usual {
+		commands = append(commands, script.Do{Event: core.SetLink{Link: usual}})
+	}
+	return append(append(commands, m.keepCustomLinks(usual, v)...), faults), nil
+}
+
+// keepCustomLinks returns the commands that set the custom links again, if making usual the default settings resets them.
+// The fields that the user has edited apply to these links too.
+func (m *Model) keepCustomLinks(usual core.Link, v action.Values) (commands []script.Action) {
+	c, shown := m.session.History().Cluster(), linkValues(m.baseLink())
+	if c.ChosenLink() == usual {
+		return nil
+	}
+	for _, id := range c.LinksApart() {
 		own, rangeErr := editLink(m.linkSettings(id), shown, v)
 		if rangeErr != nil {
 			// The edit put this link's minimum latency above its maximum, so use the edited value for both.
@@ -168,11 +180,11 @@ func (m *Model) setNetwork(v action.Values) ([]script.Action, error) {
 			}
 			own.LatencyMin, own.LatencyMax = edited, edited
 		}
-		if m.linkSettings(id) != c.UsualLink() && own != usual {
+		if m.linkSettings(id) != m.baseLink() && own != usual {
 			commands = append(commands, script.Do{Event: core.SetLink{From: id.From, To: id.To, Link: own}})
 		}
 	}
-	return commands, err
+	return commands
 }
 
 // repairCommands returns the commands that end the random faults, repair what they have broken, and make link the
@@ -180,8 +192,8 @@ func (m *Model) setNetwork(v action.Values) ([]script.Action, error) {
 func (m *Model) repairCommands(link core.Link) ([]script.Action, error) {
 	c := m.session.History().Cluster()
 	var repairs []core.Event
-	if c.UsualLink() != link {
-		repairs = append(repairs, core.SetLink{Link: link})
+	if c.UsualLink() != link || c.ChosenLink() != link {
+		repairs = append(repairs, core.SetLink{Link: link, ByWeather: c.ChosenLink() == link})
 	}
 	if m.hostility() >= schedule.Rough {
 		if m.hasCutLink() {

@@ -37,22 +37,22 @@ func linkValues(l core.Link) action.Values {
 	return v
 }
 
-// baseLink returns the default link settings. While random faults are overriding those, it returns the run's initial
-// settings instead.
+// baseLink returns the default link settings without random faults. If a script's random faults have replaced those
+// settings, it returns the run's initial ones.
 func (m *Model) baseLink() core.Link {
-	if m.HasRandomFaults() {
+	if m.HasRandomFaults() && !m.session.Weather().Weather.KeepsLinks {
 		return m.session.History().Config().Link
 	}
-	return m.session.History().Cluster().UsualLink()
+	return m.session.History().Cluster().ChosenLink()
 }
 
-// linkSettings returns the settings of one link, or the default settings if there is no such link.
+// linkSettings returns the settings of a custom link, and otherwise baseLink.
 func (m *Model) linkSettings(id core.LinkID) core.Link {
 	c := m.session.History().Cluster()
-	if link, _, err := c.Link(id); err == nil {
+	if link, _, err := c.Link(id); err == nil && link != c.UsualLink() {
 		return link
 	}
-	return c.UsualLink()
+	return m.baseLink()
 }
 
 // currentLinkValues returns the settings of the link that is chosen in a form. If both directions are chosen, a value
