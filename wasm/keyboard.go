@@ -10,6 +10,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/mode/lesson/editor"
 )
 
 // onKeyDown sends a key to the model, unless it belongs to the focused control or to the browser. The keys of an
@@ -27,6 +28,8 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 			msg = app.Act{ID: action.ID(enter)}
 		case target.GetAttribute("role") == "combobox" && (name == "ArrowUp" || name == "ArrowDown"), name == "Ctrl+k":
 			msg = app.Key{Key: name}
+		case target.GetAttribute("data-input") == editor.Field && (name == "Ctrl+z" || name == "Ctrl+y"):
+			msg = app.EditorUndo{Redo: name == "Ctrl+y"}
 		case name == "Escape" && target.GetAttribute("role") == "searchbox":
 			msg = app.Key{Key: name}
 		default:
