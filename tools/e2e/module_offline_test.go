@@ -66,6 +66,11 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 				"saving data, and asked for", `client(savingData).showOfflineStatus(); await keep()`,
 				"store glassraft-offline on | " + everything,
 			},
+			{
+				"saving data, and asked for in the address",
+				`location.search = "?offline=on"; await start(savingData); location.search = ""; await start(savingData)`,
+				"store glassraft-offline on | " + installed + " | " + installed,
+			},
 			{"switched off", `saved["glassraft-offline"] = "off"; await start()`, "active leave"},
 			{"the address before the setting", `saved["glassraft-offline"] = "on"; location.search = "?offline=off"; await start()`, "active leave"},
 			{"forbidden storage", `await start({ localStorage: forbidden })`, installed},
