@@ -217,11 +217,14 @@ func (a *Attempt) Texts() []string {
 const nameLengthMax = 100
 
 // Result returns the attempt as a script to hand in: the challenge, the player's name and the moves.
-func (a *Attempt) Result(name string) string {
+func (a *Attempt) Result(name string) string { return a.Challenge.ResultOf(name, a.Texts()) }
+
+// ResultOf is like Attempt.Result, for moves that it doesn't play.
+func (c *Challenge) ResultOf(name string, moves []string) string {
 	separates := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) || r == '\\' }
 	words := strings.FieldsFunc(name, separates)
-	moves := script.Moves{Verb: "result", Name: english.Clip(strings.Join(words, " "), nameLengthMax), Lines: a.Texts()}
-	return a.Challenge.Text() + moves.String() + "\n"
+	result := script.Moves{Verb: "result", Name: english.Clip(strings.Join(words, " "), nameLengthMax), Lines: moves}
+	return c.Text() + result.String() + "\n"
 }
 
 // Again replays the attempt's moves with all of Raft's rules enabled and no injected driver bugs, and skips the moves

@@ -55,6 +55,7 @@ func (s *Mode) Case() (c *challenge.Case, answers []int) {
 func (m *Model) restartQuiz() error {
 	s := m.Mode()
 	m.quizzesStarted++
+	m.keepSolution()
 	s.own, s.Quiz, s.Hints = moveSequence{steps: s.own.steps[:1]}, Quiz{}, 0
 	return m.Play(challenge.SeedMove(core.Draw(uint64(m.window.Now()), 0, m.quizzesStarted, 0) % 1e9))
 }

@@ -100,9 +100,19 @@ func (m *Model) SetPlayer(name string) {
 	}
 }
 
-// ResultLink returns the link to the player's attempt, or "" if that is too long for a link.
+// ToHandIn returns the attempt that the player hands in: the latest solution, even if the player has taken moves back or
+// started again since, and otherwise the moves so far.
+func (m *Model) ToHandIn() *challenge.Attempt {
+	s := m.Mode()
+	if last := s.own.steps[len(s.own.steps)-1]; last.Verdict() == challenge.Solved {
+		return last.Attempt
+	}
+	return cmp.Or(s.solution, m.Attempt())
+}
+
+// ResultLink returns the link to ToHandIn, or "" if that is too long for a link.
 func (m *Model) ResultLink() string {
-	fragment, err := link.WrapResult(m.Attempt().Result(m.Player))
+	fragment, err := link.WrapResult(m.ToHandIn().Result(m.Player))
 	if err != nil {
 		return ""
 	}
@@ -127,7 +137,7 @@ func (m *Model) afterNameCheck(handIn func()) func() {
 }
 
 func (m *Model) saveResult() {
-	m.saveFile(cmp.Or(m.Player, "result"), m.Attempt().Result(m.Player))
+	m.saveFile(cmp.Or(m.Player, "result"), m.ToHandIn().Result(m.Player))
 }
 
 func (m *Model) copyResult() {

@@ -121,7 +121,7 @@ func drawReplay(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 
 // drawOwnResult draws the form with which the player hands in the attempt.
 func drawOwnResult(b *ui.Builder, parent, key string, m *app.Model) {
-	a, address := m.Challenges.Attempt(), m.Challenges.ResultLink()
+	a, address := m.Challenges.ToHandIn(), m.Challenges.ResultLink()
 	main := action.CopyResult
 	if address == "" {
 		main = action.SaveResult
@@ -134,6 +134,8 @@ func drawOwnResult(b *ui.Builder, parent, key string, m *app.Model) {
 	title := say.Text("Your result")
 	if a.Verdict() != challenge.Solved {
 		title = ui.Either(a.Challenge.Quiz != nil, "Your result, not solved", say.Count(a.Count, "Your result so far: {n} move, not solved", "Your result so far: {n} moves, not solved"))
+	} else if m.Challenges.Attempt().Verdict() != challenge.Solved {
+		title = "Your earlier solution"
 	}
 	b.Text(key, key+".title", "h3", title)
 	row := b.Add(key, key+".who", "div", "class", "pair")
