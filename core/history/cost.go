@@ -9,8 +9,8 @@ import (
 )
 
 // The cost of a history is a deterministic estimate of the time and memory that its events took, including replays.
-// Unlike Work, it distinguishes cheap events from expensive ones, so that package script can reject a saved run before
-// loading it exhausts the memory. One unit is roughly one byte of data, or one visit to an element of a queue.
+// Unlike Work, it distinguishes cheap events from expensive ones, so that package script can stop loading a saved run
+// before it exhausts the memory. One unit is roughly one byte of data, or one visit to an element of a queue.
 const (
 	effectCost   = 100
 	entryCost    = 20     // for an entry that is written or applied, or a link that is cut
@@ -38,16 +38,19 @@ func (h *History) chargeEvent() {
 }
 
 // chargeCopy adds the cost of copying the cluster to or from a checkpoint.
-func (h *History) chargeCopy() {
+func (h *History) chargeCopy() { h.cost += h.costOfCopy() }
+
+func (h *History) costOfCopy() (cost int64) {
 	for _, n := range h.cluster.Nodes() {
 		if n.Up() {
 			atOnce, afterWrite, _ := hooks.Unsent(n)
-			h.cost += unsentCost * int64(len(atOnce)+len(afterWrite))
+			cost += unsentCost * int64(len(atOnce)+len(afterWrite))
 		}
 		if kv, is := n.Machine().(*fsm.KV); is {
-			h.cost += keyCost * int64(kv.Len())
+			cost += keyCost * int64(kv.Len())
 		}
 	}
+	return cost
 }
 
 // costOfData returns the part of an effect's cost that grows with the data that it handles.
@@ -76,10 +79,10 @@ func (h *History) costOfData(fx core.Effect) int {
 	return 0
 }
 
-// costOfAppend returns the cost of copying the key's value if the applied entry is an fsm.Append command, and otherwise
+// costOfAppend returns the cost of handling the key's value if the applied entry is an fsm.Append command, and otherwise
 // 0.
 func (h *History) costOfAppend(fx core.Applied) int {
-	const bytesPerUnit = 8 // the copy replaces the old value, so it only takes time
+	const bytesPerUnit = 8 // the checker and the frames read the whole value, which takes time but no memory
 	kv, isKV := h.cluster.Nodes()[fx.Node-1].Machine().(*fsm.KV)
 	request, err := fsm.ParseRequest(fx.Entry.GetData())
 	if !isKV || err != nil {

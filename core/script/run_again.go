@@ -1,6 +1,7 @@
 package script
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -36,7 +37,7 @@ func (r *Runner) replayWithoutBreaks() error {
 	skipped := 0
 	for _, e := range events {
 		err := r.doEvent(e)
-		if err != nil && (r.stopErr != nil || r.history.Len() >= history.EventsMax) {
+		if err != nil && (r.stopErr != nil || errors.Is(err, history.ErrFull)) {
 			return err
 		}
 		if err != nil {

@@ -62,7 +62,7 @@ func (r *Runner) Run() Result {
 		outputs = append(outputs, o.Output)
 	}
 	for len(outputs) < len(r.file.Commands) {
-		outputs = append(outputs, "") // the watch function stopped the script before this command
+		outputs = append(outputs, "") // the script stopped before this command
 	}
 	result.Text = textfile.WithUnixNewlines(textfile.SplitLines(r.file.withQuotedControls().WithOutputs(outputs)))
 	result.Content = r.file.encoding.Encode(r.file.WithOutputs(outputs))

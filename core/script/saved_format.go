@@ -96,35 +96,39 @@ func fingerprintAt(h *history.History, id history.EventID) string {
 	return fmt.Sprintf("%08x", uint32(h.Fingerprint(id)))
 }
 
-// unpack checks the first line and returns the uncompressed text after it.
-func unpack(saved []byte) (string, error) {
+// unpack checks the first line and returns the uncompressed text after it. If the text is longer than SaveBytesMax, it
+// returns that much of it.
+func unpack(saved []byte) (text string, isCut bool, err error) {
 	header, packed, found := bytes.Cut(saved, []byte("\n"))
 	rest, ours := strings.CutPrefix(string(header[:min(len(header), 100)]), saveMagic+" ")
 	if !found || !ours {
-		return "", fmt.Errorf("%w: it does not begin with %q", ErrDamaged, saveMagic)
+		return "", false, fmt.Errorf("%w: it does not begin with %q", ErrDamaged, saveMagic)
 	}
 	version, rest, _ := strings.Cut(rest, " ")
 	if version != "1" && version != saveVersion && version != whatIfVersion {
-		return "", fmt.Errorf("the saved run has version %q, but this program only reads versions 1 to %s", version, whatIfVersion)
+		return "", false, fmt.Errorf("the saved run has version %q, but this program only reads versions 1 to %s", version, whatIfVersion)
 	}
 	sum, size, _ := strings.Cut(rest, " ")
 	sum, hasSum := strings.CutPrefix(sum, "crc32=")
 	size, hasSize := strings.CutPrefix(size, "bytes=")
 	length, err := strconv.ParseUint(size, 10, 32)
 	if !hasSum || !hasSize || err != nil {
-		return "", fmt.Errorf("%w: the first line is %q; expected %s %s crc32=SUM bytes=LENGTH", ErrDamaged, header, saveMagic, version)
-	}
-	if length > SaveBytesMax {
-		return "", fmt.Errorf("the saved run is %d bytes long when unpacked; it can be up to %d", length, SaveBytesMax)
+		return "", false, fmt.Errorf("%w: the first line is %q; expected %s %s crc32=SUM bytes=LENGTH", ErrDamaged, header, saveMagic, version)
 	}
 	// Reading one extra byte is enough to detect a text that is too long.
-	body, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed)), int64(length)+1))
+	checksum := crc32.NewIEEE()
+	all := io.TeeReader(io.LimitReader(flate.NewReader(bytes.NewReader(packed)), int64(length)+1), checksum)
+	body, err := io.ReadAll(io.LimitReader(all, SaveBytesMax))
 	if err != nil {
-		return "", fmt.Errorf("%w: %w", ErrDamaged, err)
+		return "", false, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
-	got := fmt.Sprintf("%08x", crc32.ChecksumIEEE(body))
-	if uint64(len(body)) != length || got != sum {
-		return "", fmt.Errorf("%w: %d bytes with crc32=%s (the first line says %d bytes with crc32=%s)", ErrDamaged, len(body), got, length, sum)
+	skipped, err := io.Copy(io.Discard, all)
+	if err != nil {
+		return "", false, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
-	return string(body), nil
+	gotLength, gotSum := uint64(len(body))+uint64(skipped), fmt.Sprintf("%08x", checksum.Sum32())
+	if gotLength != length || gotSum != sum {
+		return "", false, fmt.Errorf("%w: %d bytes with crc32=%s (the first line says %d bytes with crc32=%s)", ErrDamaged, gotLength, gotSum, length, sum)
+	}
+	return string(body), skipped > 0, nil
 }

@@ -29,9 +29,8 @@ func TestLoaderStopsAtItsLimits(t *testing.T) {
 			t.Parallel()
 			row.loader.costMax = enough
 			_, err := row.loader.load("config seed=1\nadd-nodes 1 voters=(1)\n" + row.lines)
-			require.ErrorIs(t, err, core.ErrLimit)
+			require.ErrorIs(t, err, ErrCostly)
 			require.ErrorContains(t, err, row.want)
-			require.True(t, row.loader.overLimit)
 		})
 	}
 }
@@ -69,7 +68,7 @@ func TestCostlyRunsAreRefusedInBothVersions(t *testing.T) {
 			version1 := "config seed=1\n" + lines
 			h, err := load(version1, loadCostBase)
 			require.NoError(t, err)
-			version2, err := unpack(Save(h))
+			version2, _, err := unpack(Save(h))
 			require.NoError(t, err)
 			for _, text := range []string{version1, version2} {
 				_, err := load(text, costMax)
@@ -84,7 +83,10 @@ func TestCostlyRunsAreRefusedInBothVersions(t *testing.T) {
 func TestOrdinaryRunOfAMillionEventsOpens(t *testing.T) {
 	suite.LongOnly(t, "it takes a minute")
 	t.Parallel()
-	h, err := Load(Save(roughRun(t, history.EventsMax)), nil)
+	made := roughRun(t, history.EventsMax)
+	t.Logf("size: %d million units", made.Size()/1_000_000)
+	require.Less(t, made.Size(), int64(history.Budget))
+	h, err := Load(Save(made), nil)
 	require.NoError(t, err)
 	require.Equal(t, history.EventsMax, h.Len())
 }

@@ -33,7 +33,11 @@ func readSavedRun(ctx context.Context, name, saved string, stderr io.Writer) (*s
 func savedRunToScript(name, saved string, stderr io.Writer) (*script.File, error) {
 	h, err := script.Load([]byte(saved), func() core.Observer { return check.New() })
 	if differs, is := errors.AsType[*script.Divergence](err); is && h.Len() > 0 {
-		fmt.Fprintf(stderr, "%s: note: only the first %d events, because this release behaves differently after them: %v\n", name, differs.Number-1, err)
+		why := "this release behaves differently after them: "
+		if errors.Is(err, script.ErrCostly) {
+			why = ""
+		}
+		fmt.Fprintf(stderr, "%s: note: only the first %d events, because %s%v\n", name, differs.Number-1, why, err)
 	} else if err != nil {
 		return nil, err
 	}
