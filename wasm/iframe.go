@@ -32,8 +32,8 @@ func findIframeID() string {
 	return "." + newTabID()
 }
 
-// describeIframePosition returns a string that identifies this iframe across reloads. It is the name that player.js
-// gave the iframe, or else consists of the iframe's index, the host page's URL and the iframe's id attribute. Without
+// describeIframePosition returns a string that identifies this iframe across reloads. It is the name that player.js or
+// Share gave the iframe, or else consists of the iframe's index, the host page's URL and the iframe's id attribute. Without
 // such a name, it is "" if the host page is on another origin or is itself in an iframe.
 func describeIframePosition() string {
 	window := js.Global()

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -41,7 +42,7 @@ var exports = []struct {
 	{"trace", "run.ndjson", export.Trace},
 	{"shiviz", "run.shiviz.txt", export.ShiViz},
 	{"tla", "run.tla.ndjson", nil},
-	{"history", "history.html", export.Porcupine},
+	{"history", "run.history.html", export.Porcupine},
 }
 
 // requireExports saves the run up to the current event in every format, and compares the files with the engine's own
@@ -56,7 +57,7 @@ func (p *page) requireExports() {
 	h := runner.History()
 	for _, e := range exports {
 		name, text := p.saveFromMenu("save-" + e.kind)
-		require.Equal(p.t, e.file, name)
+		require.Equal(p.t, e.file, withoutFigures(name))
 		if e.write == nil {
 			requireLibraryTrace(p.t, text)
 			continue
@@ -207,7 +208,7 @@ func TestSlowExports(t *testing.T) {
 			require.Regexp(t, `(?m)^\S+ \{"\S+":\d+`, string(content), "a host and its clock")
 			require.Contains(t, string(content), "S1")
 		}},
-		{"save-history", "history.html", func(t *testing.T, content []byte) {
+		{"save-history", "run.history.html", func(t *testing.T, content []byte) {
 			require.Contains(t, string(content), "<html")
 			require.Contains(t, string(content), "c1")
 		}},
@@ -225,7 +226,7 @@ func TestSlowExports(t *testing.T) {
 		t.Run(row.id, func(t *testing.T) {
 			q := p.in(t)
 			name, content := q.saveFromMenu(row.id)
-			require.Equal(t, row.name, name)
+			require.Equal(t, row.name, withoutFigures(name))
 			row.check(t, content)
 			require.Equal(t, before, q.frameText(), "saving changes nothing")
 		})
@@ -318,4 +319,9 @@ func TestSlowHistoryShowsValuesAsText(t *testing.T) {
 		click() // A second click clears the selection.
 	}
 	require.Equal(t, "Porcupine", shown("document.title"))
+}
+
+// withoutFigures removes the figures that tell one run's files from another's.
+func withoutFigures(name string) string {
+	return regexp.MustCompile(`-\d+-nodes-\d+-events-\w{4}`).ReplaceAllString(name, "")
 }

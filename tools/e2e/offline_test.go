@@ -188,7 +188,7 @@ func TestPageWorksWithoutANetwork(t *testing.T) {
 	p.waitText("dialog", "campaign")
 	p.press("dialog-close")
 	name, trace := p.Download(t, func() { p.menu("save-trace") })
-	require.Equal(t, "run.ndjson", name)
+	require.Equal(t, "run.ndjson", withoutFigures(name))
 	require.NotEmpty(t, trace)
 	p.openTab("source")
 	p.waitForSource()

@@ -148,7 +148,7 @@ func TestSlowLongLinkComesWithAdvice(t *testing.T) {
 	require.Contains(t, p.text("share-long"), "Ask people to paste the link into the address bar, or send a file.")
 	at := p.box(testID("share-save")).at(0.5, 0.5)
 	name, _ := p.Download(t, func() { p.Click(t, at.X, at.Y) })
-	require.Equal(t, "run.graft", name)
+	require.Equal(t, "run.graft", withoutFigures(name))
 }
 
 // A QR code covers the page, but not the button that closes it. Escape closes it, too.

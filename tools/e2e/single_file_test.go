@@ -74,7 +74,7 @@ func TestSlowSingleFile(t *testing.T) {
 	p.press("dialog-close")
 	p.press("free-play")
 	name, trace := p.Download(t, func() { p.menu("save-trace") })
-	require.Equal(t, "run.ndjson", name)
+	require.Equal(t, "run.ndjson", withoutFigures(name))
 	require.NotEmpty(t, trace)
 	name, picture := p.Download(t, func() { p.menu("picture-svg") })
 	require.Equal(t, "stage.svg", name)

@@ -20,10 +20,10 @@ func TestExportsAreLeftToTheirProgram(t *testing.T) {
 	require.NoError(t, m.Back(2))
 	m.Window.TakeRequests()
 	for id, want := range map[string]browser.Export{
-		"save-trace":   {Kind: "trace", Name: "run.ndjson", Type: "application/x-ndjson"},
-		"save-shiviz":  {Kind: "shiviz", Name: "run.shiviz.txt", Type: "text/plain"},
-		"save-tla":     {Kind: "tla", Name: "run.tla.ndjson", Type: "application/x-ndjson"},
-		"save-history": {Kind: "history", Name: "history.html", Type: "text/html"},
+		"save-trace":   {Kind: "trace", Name: ".ndjson", Type: "application/x-ndjson"},
+		"save-shiviz":  {Kind: "shiviz", Name: ".shiviz.txt", Type: "text/plain"},
+		"save-tla":     {Kind: "tla", Name: ".tla.ndjson", Type: "application/x-ndjson"},
+		"save-history": {Kind: "history", Name: ".history.html", Type: "text/html"},
 	} {
 		pagetest.Press(t, m, action.ID(id))
 		requests := m.Window.TakeRequests()
@@ -32,7 +32,7 @@ func TestExportsAreLeftToTheirProgram(t *testing.T) {
 		h, err := script.Load(got.Saved, nil)
 		require.NoError(t, err)
 		require.Equal(t, m.Session.Script(), script.Format(h.Config(), h.Events()))
-		got.Saved = nil
+		got.Saved, got.Name = nil, strings.TrimPrefix(got.Name, m.Autosave.FileName(""))
 		require.Equal(t, want, got)
 	}
 }

@@ -234,6 +234,7 @@ func TestFrameShowsWhatTheLinkLeadsTo(t *testing.T) {
 		x.Act(action.Share)
 		frame := x.Dialogs.Current.Values[share.ValueEmbed]
 		require.Contains(t, frame, `<iframe src="`+want+`#lesson.`+x.Lessons.Player().Lesson+`.3" title="Glassraft" `)
+		require.Contains(t, frame, ` name="glassraft-player `+x.Window.TabID, "so that it finds its run after a reload")
 		x.Act(action.CopyLink, share.ValueEmbed)
 		require.Equal(t, frame, x.Clip[len(x.Clip)-1].Text)
 		x.Send(app.Copied{Text: frame, Done: true})

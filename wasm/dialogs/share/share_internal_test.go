@@ -8,6 +8,6 @@ import (
 
 func TestAddressStaysInsideTheFramesAttribute(t *testing.T) {
 	t.Parallel()
-	require.Contains(t, embedCode(`https://example.org/a&copy/?b="c"&d#lesson.quiz.1`),
+	require.Contains(t, embedCode(`https://example.org/a&copy/?b="c"&d#lesson.quiz.1`, "1"),
 		`<iframe src="https://example.org/a&amp;copy/embed.html?b=&quot;c&quot;&amp;d#lesson.quiz.1" title=`)
 }

@@ -1,0 +1,50 @@
+package autosave
+
+import (
+	"fmt"
+	"hash/crc32"
+
+	"glassraft/core/challenge"
+	"glassraft/core/script"
+	"glassraft/wasm/app/browser"
+)
+
+// This file turns the current run, or a saved one, into a file.
+
+// SaveAsFile downloads the current run with all its branches or, in a challenge, the moves.
+func (m *Model) SaveAsFile() {
+	record := m.record()
+	record.Run = script.SaveOnBranch(m.session.Run())
+	m.window.Send(record.file())
+	m.inFile = m.State()
+}
+
+// FileName returns a name for a file that is made from the current run. suffix includes the dot.
+func (m *Model) FileName(suffix string) string {
+	record := m.record()
+	record.Run = m.Bytes()
+	return record.fileName(suffix)
+}
+
+// fileName returns a name with the figures of the run's row in Saved runs, and a checksum that tells similar runs apart.
+func (r Record) fileName(suffix string) string {
+	nodes := ""
+	if r.Nodes > 0 {
+		nodes = fmt.Sprintf("-%d-nodes", r.Nodes)
+	}
+	return fmt.Sprintf("run%s-%d-events-%04x%s", nodes, r.Total, uint16(crc32.ChecksumIEEE(r.Run)), suffix)
+}
+
+// file returns the run as a file. A challenge's events wouldn't bring the challenge back, so its file is a result.
+func (r Record) file() browser.Download {
+	a := r.Attempt
+	if a == nil {
+		return browser.Download{Name: r.fileName(".graft"), Type: "application/octet-stream", Bytes: r.Run}
+	}
+	text := a.Text // An own challenge without moves is saved as it is, and so is somebody else's result.
+	if c, err := challenge.Parse(a.Text); err == nil && c.Result == nil && (len(a.Moves) > 0 || a.Name != "") {
+		text = c.ResultOf(a.Player, a.Moves)
+	}
+	name := fmt.Sprintf("challenge-%d-moves-%04x.txt", len(a.Moves), uint16(crc32.ChecksumIEEE([]byte(text))))
+	return browser.Download{Name: name, Type: "text/plain", Bytes: []byte(text)}
+}
