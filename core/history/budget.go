@@ -20,8 +20,8 @@ const (
 	// A saved run has a line for each event. Long lines cost so much that the text stays below script.SaveBytesMax.
 	freeLineBytes = 32
 	lineByteCost  = 32
-	// An event that doesn't follow the previous new event needs a seek. That copies a checkpoint, and replays up to
-	// strideMin events, or a part of the way from Start if the stride has grown.
+	// An event that doesn't follow the previous new event needs a seek. That copies a checkpoint, and replays the events
+	// since then. In a long run, checkpoints are further apart, so the seek also costs a share of the path from Start.
 	seekCost        = 20_000
 	seekPathDivisor = 16
 	// Without a budget, the heap is checked whenever the size has grown by heapCheckInterval. Smaller histories than

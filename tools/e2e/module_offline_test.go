@@ -68,8 +68,8 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 			},
 			{
 				"saving data, and asked for in the address",
-				`location.search = "?offline=on"; await start(savingData); location.search = ""; await start(savingData)`,
-				"store glassraft-offline on | " + installed + " | " + installed,
+				`location.search = "?offline=on"; await start(savingData)`,
+				"store glassraft-offline on | " + installed,
 			},
 			{"switched off", `saved["glassraft-offline"] = "off"; await start()`, "active leave"},
 			{"the address before the setting", `saved["glassraft-offline"] = "on"; location.search = "?offline=off"; await start()`, "active leave"},

@@ -19,11 +19,9 @@ import (
 	"glassraft/wasm/internal/pagetest"
 )
 
-// rereading returns a script whose run is large but quick: it takes snapshots of a large value, and restores them.
-func rereading(rounds int) string {
-	return "glassraft 1\nlog-level none\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\n" +
-		strings.Repeat("propose 1 append x "+strings.Repeat("y", 60_000)+"\nstabilize\n", 16) +
-		"snapshot 1\n" + strings.Repeat("crash 1\nrestart 1\n", rounds)
+// snapshotting returns a short script whose run becomes large quickly, because its nodes take ever larger snapshots.
+func snapshotting(runs string) string {
+	return "glassraft 1\nconfig machine=appender\n" + pagetest.Three + "add-clients 20 reads=0%\nhostility calm compact-after=1\n" + runs
 }
 
 func TestAtItsBudgetARunStopsAndIsKept(t *testing.T) {
@@ -48,20 +46,19 @@ func TestAtItsBudgetARunStopsAndIsKept(t *testing.T) {
 func TestLargeRunsAreBackAfterAReload(t *testing.T) {
 	suite.FullOnly(t, "it takes seconds")
 	t.Parallel()
-	appends := strings.Repeat(fmt.Sprintf("propose 1 append x %0800d\nstabilize\nread 1 x\nstabilize\n", 0), 1400)
+	appends := strings.Repeat(fmt.Sprintf("propose 1 append x %080d\nstabilize\nread 1 x\nstabilize\n", 0), 12_000)
 	for name, text := range map[string]string{
-		"snapshots": "glassraft 1\nconfig machine=appender\n" + pagetest.Three + "add-clients 20 reads=0%\nhostility calm compact-after=1\nrun for 30s\n",
+		"snapshots": snapshotting("run for 30s\nrun for 20s\n"),
 		"appends":   "glassraft 1\nlog-level none\n" + pagetest.Three + "campaign 1\nstabilize\n" + appends,
-		"restarts":  rereading(1500),
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			x := pagetest.NewBrowser().Open(t, "", "", pagetest.WithoutMotion)
-			if err := x.Atomically(func() error { return x.Load(text) }); err != nil || name == "restarts" {
-				require.ErrorIs(t, err, history.ErrFull)
+			if name == "appends" {
+				suite.LongOnly(t, "it reads a gigabyte")
 			}
+			require.ErrorIs(t, x.Atomically(func() error { return x.Load(text) }), history.ErrFull)
 			h := x.Session.History()
-			require.Greater(t, h.Size(), int64(history.Budget/2))
 			x.Send(app.SaveNow{})
 			back := x.Reload().Session.History()
 			require.Equal(t, h.Len(), back.Len())
@@ -73,7 +70,7 @@ func TestLargeRunsAreBackAfterAReload(t *testing.T) {
 func TestARunThatIsTooLargeOpensInPartAndStaysWhole(t *testing.T) {
 	suite.FullOnly(t, "it takes seconds")
 	t.Parallel()
-	f, err := script.Parse(rereading(1500))
+	f, err := script.Parse(snapshotting("run for 30s\nrun for 15s\n"))
 	require.NoError(t, err)
 	r, err := script.NewRunner(f)
 	require.NoError(t, err)

@@ -104,7 +104,7 @@ func (m *Model) SetPlayer(name string) {
 // started again since, and otherwise the moves so far.
 func (m *Model) ToHandIn() *challenge.Attempt {
 	s := m.Mode()
-	if last := s.own.steps[len(s.own.steps)-1]; last.Verdict() == challenge.Solved {
+	if last := s.own.last(); last.Verdict() == challenge.Solved {
 		return last.Attempt
 	}
 	return cmp.Or(s.solution, m.Attempt())
