@@ -34,7 +34,8 @@ func receivedArguments(t *testing.T, line string, onWindows bool) string {
 
 func TestWildcardsInFileArgumentsAreExpandedOnWindows(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for _, name := range []string{"a.log", "b.log", "[a].txt", "a.txt", "x?", "xy"} {
+	require.NoError(t, os.Mkdir("Week3", 0o700))
+	for _, name := range []string{"a.log", "b.log", "[a].txt", "a.txt", "x?", "xy", "Week3/BOB.TXT", "Week3/Émile.txt"} {
 		require.NoError(t, os.WriteFile(name, nil, 0o600))
 	}
 	for line, want := range map[string]string{
@@ -43,6 +44,8 @@ func TestWildcardsInFileArgumentsAreExpandedOnWindows(t *testing.T) {
 		"grade *.log":                "a.log b.log",
 		"find -merge *.log":          "a.log b.log",
 		"logs [a].*":                 "[a].txt",
+		"grade Week3/*.txt":          "Week3/BOB.TXT Week3/Émile.txt",
+		"grade week?/é*":             "Week3/Émile.txt",
 		"logs x?":                    "x?",
 		"logs *.gz":                  "*.gz",
 		"grade index.html?lang=zh#a": "index.html?lang=zh#a",
