@@ -50,9 +50,6 @@ var forms = map[string]func(string) string{
 	"empty lines":        func(s string) string { return strings.ReplaceAll(s, "\n", "\n\n") },
 	"UTF-16":             func(s string) string { return wide("\ufeff"+s, false) },
 	"UTF-16, big endian": func(s string) string { return wide("\ufeff"+s, true) },
-	"UTF-16 without a mark": func(s string) string {
-		return wide(s, false)
-	},
 	"gzip": func(s string) string {
 		var b bytes.Buffer
 		z := gzip.NewWriter(&b)

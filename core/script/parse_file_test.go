@@ -143,8 +143,6 @@ func TestFilesAsPeopleSaveThem(t *testing.T) {
 		{"a byte order mark", func(s string) string { return "\ufeff" + s }, true},
 		{"UTF-16 of Windows", func(s string) string { return utf16Of("\ufeff"+s, false) }, true},
 		{"UTF-16, the high byte first", func(s string) string { return utf16Of("\ufeff"+s, true) }, true},
-		{"UTF-16 without a mark", func(s string) string { return utf16Of(s, false) }, true},
-		{"the same, the high byte first", func(s string) string { return utf16Of(s, true) }, true},
 		{"line ends of Windows", replacing("\n", "\r\n"), true},
 		{"line ends converted twice", replacing("\n", "\r\r\n"), true},
 		{"line ends of old programs", replacing("\n", "\r"), true},
@@ -190,6 +188,7 @@ func utf16Of(text string, bigEndian bool) string {
 // What a program replaced while somebody typed is not guessed: the error says what to write.
 func TestCharactersThatCommandsDoNotHave(t *testing.T) {
 	t.Parallel()
+	const unmarked = "the file is in UTF-16 without a byte order mark; save it as UTF-8"
 	for _, row := range []struct{ name, text, want string }{
 		{"a long dash in a verb", "glassraft 1\nadd–nodes 3\n", "script:2: column 4: replace – (U+2013) with a plain -"},
 		{"a dash for an answer", "glassraft 1\nask Who?\n  – S1\n  + S2\n", "script:3: column 3: replace – (U+2013) with a plain -"},
@@ -207,7 +206,9 @@ func TestCharactersThatCommandsDoNotHave(t *testing.T) {
 		{"a code page", "glassraft 1\n# Z\xfcrich\n", "script:2: column 4: byte 0xfc is not valid UTF-8; save the file as UTF-8"},
 		{"a picture", "\x89PNG\r\n\x1a\n\x00\x00", "binary data, not text"},
 		{"bytes", "\x00\x01", "binary data, not text"},
-		{"half a character", "g\x00l\x00a", "binary data, not text"},
+		{"half a character", "\xff\xfeg\x00l\x00a", "binary data, not text"},
+		{"UTF-16 without a mark", utf16Of("# é\nglassraft 1\n", false), unmarked},
+		{"the same, the high byte first", utf16Of("glassraft 1\n", true), unmarked},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()

@@ -6,6 +6,7 @@ import (
 	"compress/bzip2"
 	"compress/gzip"
 	"io"
+	"unicode/utf8"
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/runes"
@@ -98,35 +99,14 @@ func (f *colourFilter) filter(b []byte) []byte {
 
 // toUTF8 removes a byte order mark, and converts the UTF-16 that Windows PowerShell writes.
 func toUTF8(b *bufio.Reader) io.Reader {
-	head, _ := b.Peek(3)
-	switch {
-	case bytes.HasPrefix(head, []byte{0xef, 0xbb, 0xbf}):
-		_, _ = b.Discard(3)
-	case bytes.HasPrefix(head, []byte{0xff, 0xfe}), len(head) > 1 && head[0] != 0 && head[1] == 0:
-		return fromUTF16(b, unicode.LittleEndian)
-	case bytes.HasPrefix(head, []byte{0xfe, 0xff}), len(head) > 1 && head[0] == 0 && head[1] != 0:
-		return fromUTF16(b, unicode.BigEndian)
+	decoder := unicode.BOMOverride(transform.Nop)
+	if head, _ := b.Peek(2); hasUTF16Mark(head) {
+		// Joined logs have several marks, and a truncated log may end in half a character. A report would list either as
+		// an unexplained line.
+		isDebris := func(r rune) bool { return r == '\ufeff' || r == utf8.RuneError }
+		decoder = transform.Chain(decoder, runes.Remove(runes.Predicate(isDebris)))
 	}
-	return b
+	return transform.NewReader(b, decoder)
 }
 
-// fromUTF16 converts UTF-16 to UTF-8. It removes all byte order marks, because concatenated logs have several.
-func fromUTF16(from io.Reader, order unicode.Endianness) io.Reader {
-	decoder := oddByteDropper{unicode.UTF16(order, unicode.IgnoreBOM).NewDecoder()}
-	withoutMarks := runes.Remove(runes.Predicate(func(r rune) bool { return r == '\ufeff' }))
-	return transform.NewReader(from, transform.Chain(decoder, withoutMarks))
-}
-
-// oddByteDropper wraps a UTF-16 decoder to drop an odd byte at the end of a truncated file. The decoder would
-// turn that byte into a replacement character, which a report would then list as an unexplained line.
-type oddByteDropper struct{ transform.Transformer }
-
-func (w oddByteDropper) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
-	if !atEOF {
-		return w.Transformer.Transform(dst, src, false)
-	}
-	if written, read, err = w.Transformer.Transform(dst, src[:len(src)&^1], true); err == nil {
-		read = len(src)
-	}
-	return written, read, err
-}
+func hasUTF16Mark(head []byte) bool { return hasAnyPrefix(head, "\xff\xfe", "\xfe\xff") }

@@ -3,6 +3,7 @@ package record
 import (
 	"bytes"
 	"errors"
+	"regexp"
 )
 
 // NoLog is the error for a file that is recognised as something other than a log, such as etcd's database. Such a file
@@ -43,6 +44,12 @@ var fileTypes = []fileType{
 	{"WAL", 8, "\x08\x04\x10", NoLog("an etcd WAL file, which holds etcd's data (etcd-dump-logs DATA-DIR prints it)")},
 }
 
+// UTF-16 without a byte order mark isn't read. It is recognised only so that the error can name the cause.
+var (
+	asciiInUTF16  = regexp.MustCompile(`^\x00?([\t-~]\x00){4}`)
+	unmarkedUTF16 = fileType{name: "UTF-16", err: errors.New("it is in UTF-16 without a byte order mark (save it as UTF-8)")}
+)
+
 // HeadBytes is how much of a file MayBeLog needs.
 const HeadBytes = 4 << 10
 
@@ -53,6 +60,9 @@ func fileTypeOf(head []byte) *fileType {
 			return &fileTypes[i]
 		}
 	}
+	if asciiInUTF16.Match(head) {
+		return &unmarkedUTF16
+	}
 	return nil
 }
 
@@ -60,7 +70,7 @@ func fileTypeOf(head []byte) *fileType {
 // other than white space, backspace, escape and NUL mark a file as binary. NUL bytes are allowed because logrotate
 // leaves them at the start of a log when it truncates a file that is in use.
 func MayBeLog(head []byte) bool {
-	if fileTypeOf(head) != nil || bytes.HasPrefix(head, []byte("\xff\xfe")) || bytes.HasPrefix(head, []byte("\xfe\xff")) {
+	if fileTypeOf(head) != nil || hasUTF16Mark(head) {
 		return true
 	}
 	isControl := func(c rune) bool { return c > 0 && c < '\b' || c > '\r' && c < ' ' && c != escape }

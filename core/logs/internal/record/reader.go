@@ -82,8 +82,8 @@ type line struct {
 	wrappedBy Distribution // the distribution whose wrapper was removed; see unwrap
 }
 
-// NewReader returns a reader for a log or an export, in UTF-8 or UTF-16. Use Walk first to decompress files and open
-// archives.
+// NewReader returns a reader for a log or an export, in UTF-8, or in UTF-16 with a byte order mark. Use Walk first to
+// decompress files and open archives.
 func NewReader(from io.Reader) *Reader {
 	r := &Reader{
 		from:    orderedLines{from: newSplitter(from)},

@@ -3,6 +3,7 @@ package record_test
 import (
 	"bytes"
 	"encoding/binary"
+	"io"
 	"strings"
 	"testing"
 	"time"
@@ -120,10 +121,9 @@ func TestUTF16(t *testing.T) {
 		want      []string
 	}{
 		"a surrogate pair":            {"\ufeffa 😀\n", "", []string{"a 😀"}},
-		"no byte order mark":          {"a\nb", "", []string{"a", "b"}},
 		"two files joined":            {"\ufeffa\n\ufeffb\n", "", []string{"a", "b"}},
 		"half a character at the end": {"\ufeffa\n", "\n", []string{"a"}},
-		"more than a buffer":          {strings.Repeat("a😀", 50_000), "x", []string{strings.Repeat("a😀", 50_000)}},
+		"more than a buffer":          {"\ufeff" + strings.Repeat("a😀", 50_000), "x", []string{strings.Repeat("a😀", 50_000)}},
 	} {
 		for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
 			data, err := binary.Append(nil, order, utf16.Encode([]rune(row.text)))
@@ -135,5 +135,18 @@ func TestUTF16(t *testing.T) {
 			})
 			require.Equal(t, row.want, got, "%s, %v", name, order)
 		}
+	}
+}
+
+func TestUTF16WithoutAMarkIsRefusedByName(t *testing.T) {
+	t.Parallel()
+	for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
+		data, err := binary.Append(nil, order, utf16.Encode([]rune("1 became leader at term 2\n")))
+		require.NoError(t, err)
+		record.Walk("etcd.log", bytes.NewReader(data), func(_ string, _ io.Reader, refusal error) bool {
+			err = refusal
+			return true
+		})
+		require.ErrorContains(t, err, "UTF-16 without a byte order mark (save it as UTF-8)", order)
 	}
 }
