@@ -36,7 +36,7 @@ var gradeSubcommand = cli.Subcommand{
 		{Title: "To fill in your class list", Names: []string{"fill", "points"}},
 		{Title: "If a note asks you to choose", Names: []string{"assign", "name-column", "id-column", "encoding"}},
 	},
-	Completions: map[string]func() []string{"challenge": scriptfile.ChallengeNames, "encoding": func() []string { return table.Encodings }},
+	Completions: map[string]func() []string{"challenge": scriptfile.ChallengeNames, "encoding": table.EncodingNames},
 	Details:     gradeDetails,
 	TakesFiles:  func(*flag.FlagSet) bool { return true },
 	Prepare:     prepareGrade,
@@ -84,7 +84,7 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 	var settings table.Settings
 	flags.StringVar(&settings.NameColumn, "name-column", "", "the `column` with the students' names in a spreadsheet of submissions. Give its header or letter, or two columns as in B+C")
 	flags.StringVar(&settings.IDColumn, "id-column", "", "the `column` with the students' IDs or email addresses in a spreadsheet of submissions")
-	flags.StringVar(&settings.Encoding, "encoding", "", "the `encoding` of files that aren't Unicode, such as gbk, shift_jis or windows-1250")
+	flags.StringVar(&settings.Encoding, "encoding", "", "the `encoding` of files that are neither UTF-8 nor marked as UTF-16, such as windows-1252, gbk or shift_jis")
 	return func(ctx context.Context, results []string, stdout, stderr io.Writer) error {
 		if len(results) == 0 {
 			return cli.UsageError("no results: want files, folders or links, or - for standard input")
@@ -101,12 +101,11 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 		}
 		var graded *table.Table
 		err = cli.RunInterruptibly(ctx, "grading", func() error {
-			in, err := gradeInput(challenges, results, *classList, *assigned, *output, stderr)
+			in, err := gradeInput(settings, challenges, results, *classList, *assigned, *output, stderr)
 			if err != nil {
 				return err
 			}
-			settings.Assigned = in.Assigned
-			in.Each, in.Settings = inParallel, settings
+			in.Each = inParallel
 			if graded, err = grade.Grade(in); err != nil {
 				return cli.UsageError("%v", err)
 			}
@@ -117,6 +116,8 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 			return err
 		case len(graded.Rows) == 0:
 			return cli.UsageError("no results in %s", strings.Join(results, ", "))
+		case *classList != "" && graded.Gradebook == nil:
+			return cli.UsageError("-class %s: it is neither UTF-8 nor marked as UTF-16; save it as CSV UTF-8, or give its encoding with -encoding:\n%s", *classList, formatEncodings())
 		}
 		if len(columns) > 0 {
 			return writeFilled(graded, len(columns), *output, stderr)

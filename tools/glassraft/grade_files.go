@@ -14,6 +14,7 @@ import (
 	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/glassraft/internal/scriptfile"
 	"glassraft/wasm/grade"
+	"glassraft/wasm/grade/table"
 	"glassraft/web"
 )
 
@@ -26,8 +27,8 @@ type gradeFiles struct {
 	warnings io.Writer
 }
 
-func gradeInput(challenges, results []string, classList, assigned, output string, warnings io.Writer) (grade.Input, error) {
-	g := &gradeFiles{handedIn: map[string]bool{}, warnings: warnings}
+func gradeInput(settings table.Settings, challenges, results []string, classList, assigned, output string, warnings io.Writer) (grade.Input, error) {
+	g := &gradeFiles{Input: grade.Input{Settings: settings}, handedIn: map[string]bool{}, warnings: warnings}
 	if output != "" {
 		g.output = resolvePath(output)
 	}
@@ -78,7 +79,7 @@ func (g *gradeFiles) addAssigned(name string) (err error) {
 		return nil
 	}
 	g.assigned = resolvePath(name)
-	if g.Assigned, err = grade.ReadAssigned(gradeFile(name, 0)); err != nil {
+	if g.Assigned, err = grade.ReadAssigned(gradeFile(name, 0), g.Encoding); err != nil {
 		return cli.UsageError("-assign %s: %v", name, err)
 	}
 	return nil

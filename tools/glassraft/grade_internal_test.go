@@ -32,6 +32,7 @@ func TestGrade(t *testing.T) {
 	for name, content := range map[string]string{
 		"homework.txt": read(homework), "notes.txt": "Week 3", "class.csv": "Name,Student ID\nStudent A,007\nStudent B,008\n",
 		"marks.csv":            "Name;Student ID;HW 3 (max 10);HW 4\r\nStudent A;007;;\r\nStudent B;008;2,5;\r\n",
+		"excel.csv":            "Name,HW (2 points)\nStudent A,\nZo\xeb,\n",
 		"text.xls":             "Name\tHW (2 points)\nStudent A\t\n",
 		"assigned.csv":         "source,student\nweek 3/a.txt,007\nweek 3/a.txt,Student B\n",
 		"form.csv":             "Hópur,Nafn,Tengill\nTuesday,Student B," + read(homeworkFolder+"result-link.txt"),
@@ -73,6 +74,8 @@ func TestGrade(t *testing.T) {
 		{marks("-fill", "C", "-o", filepath.Join(own, "a.xls")), cli.StatusUsage, "", "not workbooks"},
 		{marks("-csv", "-o", filepath.Join(own, "a.ods")), cli.StatusUsage, "", "not workbooks"},
 		{marks("-class", filepath.Join(own, "text.xls"), "-fill", "B", "-o", filepath.Join(own, "b.xls")), cli.StatusOK, "", "1 cell of your file"},
+		{marks("-class", filepath.Join(own, "excel.csv"), "-fill", "B", "-o", filled), cli.StatusUsage, "", "with -encoding:\n  windows-1252  Western European\n"},
+		{marks("-class", filepath.Join(own, "excel.csv"), "-encoding", "windows-1252"), cli.StatusOK, "Zoë", "excel.csv was read as windows-1252."},
 		{marks("-fill", "HW 4"), cli.StatusUsage, "", "what “HW 4” is worth"},
 		{marks("-fill", "HW"), cli.StatusUsage, "", "fits several columns"},
 		{marks("-fill", ""), cli.StatusUsage, "", "want a column"},

@@ -65,10 +65,18 @@ func formatUnmatched(book *table.Gradebook) (text string) {
 	return text
 }
 
+func formatEncodings() string {
+	var lines []string
+	for _, e := range table.Encodings {
+		lines = append(lines, fmt.Sprintf("  %-13s %s", e.Name, e.Label))
+	}
+	return strings.Join(lines, "\n")
+}
+
 // howToDecide has the flags that answer a note.
 var howToDecide = map[table.Topic]string{
 	table.AboutColumns:  " Choose the columns with -name-column and -id-column.",
-	table.AboutEncoding: " If they are garbled, choose the encoding with -encoding.",
+	table.AboutEncoding: " Use -encoding, as in -encoding windows-1252.",
 }
 
 // printGradeSummary says what the results were checked against, and how they were read. A gradebook in CSV has no room for all that the

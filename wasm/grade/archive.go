@@ -30,10 +30,12 @@ type archive struct {
 	files     []File
 	bytesLeft uint64
 	unpacked  int // the bytes that have been read
+
+	hasLegacyNames bool // some file names aren't UTF-8
 }
 
-// openArchive opens an archive that is nested in depth others. charset decodes file names that aren't UTF-8.
-func openArchive(content []byte, depth int, charset func([]byte) string) (*archive, error) {
+// openArchive opens an archive that is nested in depth others. decodeName decodes the file names that aren't UTF-8.
+func openArchive(content []byte, depth int, decodeName func(string) string) (*archive, error) {
 	r, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	switch {
 	case r == nil:
@@ -46,9 +48,12 @@ func openArchive(content []byte, depth int, charset func([]byte) string) (*archi
 	if depth > 0 {
 		a.bytesLeft = min(a.bytesLeft, innerArchiveBytesMax)
 	}
-	names := namesIn(r, charset)
-	for i, f := range r.File {
-		name := strings.ReplaceAll(names[i], `\`, "/")
+	for _, f := range r.File {
+		name := f.Name
+		if !utf8.ValidString(name) { // Windows writes the names in its local code page.
+			name, a.hasLegacyNames = decodeName(name), true
+		}
+		name = strings.ReplaceAll(name, `\`, "/")
 		if strings.HasSuffix(name, "/") {
 			continue // a folder
 		}
@@ -58,28 +63,6 @@ func openArchive(content []byte, depth int, charset func([]byte) string) (*archi
 	}
 	slices.SortStableFunc(a.files, func(a, b File) int { return cmp.Compare(a.Name, b.Name) })
 	return a, nil
-}
-
-// namesIn returns an archive's file names. Windows writes them in its local code page, which is easier to guess if they
-// are all decoded together.
-func namesIn(r *zip.Reader, charset func([]byte) string) (names []string) {
-	var legacy []string
-	for _, f := range r.File {
-		if !utf8.ValidString(f.Name) {
-			legacy = append(legacy, strings.ReplaceAll(f.Name, "\n", " "))
-		}
-	}
-	if len(legacy) > 0 {
-		legacy = strings.Split(charset([]byte(strings.Join(legacy, "\n"))), "\n")
-	}
-	for _, f := range r.File {
-		name := f.Name
-		if !utf8.ValidString(name) && len(legacy) > 0 {
-			name, legacy = legacy[0], legacy[1:]
-		}
-		names = append(names, name)
-	}
-	return names
 }
 
 // unpack can trust the size in a file's header, because package zip fails as soon as the data exceeds it.
@@ -114,10 +97,12 @@ func (a *archive) text(name string) (string, error) {
 
 // addArchive adds the results in a zip archive, a workbook or a text document.
 func (c *collector) addArchive(content []byte, depth int) error {
-	charset := func(names []byte) string { return c.charsetFor(c.template.path, c.listedNames())(names) }
-	a, err := openArchive(content, depth, charset)
+	a, err := openArchive(content, depth, c.fromChosenEncoding)
 	if err != nil {
 		return err
+	}
+	if a.hasLegacyNames {
+		c.noteEncoding(c.template.path)
 	}
 	sheets, err := a.sheets()
 	switch {

@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,10 +14,10 @@ import (
 var assignedHeadings = []string{"source", "student", "name"}
 
 // ReadAssigned parses the file in which a teacher matches submissions to students by hand. Each row pairs one
-// submission with one student.
-func ReadAssigned(f File) (list []table.Assigned, err error) {
-	sheets, _, err := newReader(table.Settings{}).readSheets(f, nil)
-	if err != nil {
+// submission with one student. encoding is like Settings.Encoding.
+func ReadAssigned(f File, encoding string) (list []table.Assigned, err error) {
+	sheets, _, err := newReader(table.Settings{Encoding: encoding}).readSheets(f)
+	if err := cmp.Or(validateEncoding(encoding), err); err != nil {
 		return nil, err
 	}
 	rows := slices.Concat(sheets...)

@@ -62,11 +62,17 @@ func HoldsChallenge(f File) bool {
 
 // addFile adds the challenges in one of the teacher's files.
 func (s *challengeSet) addFile(f File) error {
-	text, err := readText(f)
+	content, err := read(f)
 	if err != nil {
 		return err
 	}
-	if filekind.IsScript(text) {
+	text, err := newReader(table.Settings{}).decode(f.Name, content)
+	switch {
+	case err != nil:
+		return err
+	case filekind.IsScript(text) && !isUnicode(content):
+		return say.Error("it isn't in UTF-8; save it as UTF-8")
+	case filekind.IsScript(text):
 		return s.addScript(f.Name, text)
 	}
 	links, names := findLinks(text, lessonPrefix), courseLink.FindAllStringSubmatch(text, linksMax)

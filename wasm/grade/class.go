@@ -32,10 +32,10 @@ type classList struct {
 	width    int // for CSV, the number of cells in the header row
 }
 
-// readClass reads a class list. names are the students' names from the submissions, which help to guess the encoding
-// and to tell students from titles.
+// readClass reads a class list. names are the students' names from the submissions, which help to tell students
+// from titles.
 func (r *reader) readClass(f File, names []string) (*classList, error) {
-	sheets, original, err := r.readSheets(f, names)
+	sheets, original, err := r.readSheets(f)
 	if err != nil {
 		return nil, err
 	}
@@ -80,20 +80,24 @@ func (r *reader) readClass(f File, names []string) (*classList, error) {
 	return k, nil
 }
 
-// readSheets returns the sheets of a file of any kind.
-func (r *reader) readSheets(f File, names []string) (sheets []sheet, o originalCSV, err error) {
+// readSheets returns the sheets of one of the teacher's files. It returns errEncoding if the teacher has yet to choose
+// the file's encoding.
+func (r *reader) readSheets(f File) (sheets []sheet, o originalCSV, err error) {
 	content, err := read(f)
 	if err != nil {
 		return nil, o, err
 	}
 	if isZip(content) {
-		a, err := openArchive(content, 0, fromDamagedUTF8)
+		a, err := openArchive(content, 0, validUTF8)
 		if err == nil {
 			sheets, err = a.sheets()
 		}
 		return sheets, o, err
 	}
-	text, err := decode(content, r.charsetFor(f.Name, names))
+	if r.Encoding == "" && !isUnicode(content) {
+		return nil, o, cmp.Or(checkFormat(content), errEncoding)
+	}
+	text, err := r.decode(f.Name, content)
 	if err != nil {
 		return nil, o, err
 	}
@@ -106,7 +110,7 @@ func (r *reader) readSheets(f File, names []string) (sheets []sheet, o originalC
 		return sheets, o, err
 	}
 	rows, l, err := parseCSV(text)
-	return []sheet{rows}, originalCSV{content, text, l}, err
+	return []sheet{rows}, originalCSV{content, r.encodingOf(content), text, l}, err
 }
 
 // nameWithAddress matches a line such as "Kim Lee <kim@uni.example>".

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"glassraft/core/say"
+	"glassraft/wasm/grade/table"
 	"glassraft/wasm/internal/filekind"
 )
 
@@ -95,7 +96,7 @@ func (r *reader) collect(f File, depth int) []submission {
 	switch {
 	case err != nil:
 	case base == gradescopeMetadata:
-		if err = r.readGradescope(f.Name, fromDamagedUTF8(content)); err == nil {
+		if err = r.readGradescope(f.Name, validUTF8(string(content))); err == nil {
 			return nil
 		}
 	case isZip(content):
@@ -131,12 +132,13 @@ func read(f File) ([]byte, error) {
 	return nil, say.Error("it is larger than {limit} MiB", FileBytesMax>>20)
 }
 
+// readText returns the text of a file that should be Unicode. Bytes that aren't UTF-8 become U+FFFD.
 func readText(f File) (string, error) {
 	content, err := read(f)
 	if err != nil {
 		return "", err
 	}
-	return decode(content, fromDamagedUTF8)
+	return newReader(table.Settings{}).decode(f.Name, content)
 }
 
 var errEmpty = say.Error("it is empty")
@@ -146,7 +148,7 @@ func (c *collector) addContent(content []byte, depth int) error {
 	if isMail, err := c.addMail(content, depth); isMail {
 		return err
 	}
-	text, err := decode(content, c.charsetFor(c.template.path, nil))
+	text, err := c.decode(c.template.path, content)
 	c.template.isReceipt = c.readReceipt(c.template.path, text)
 	switch {
 	case err != nil:

@@ -189,7 +189,9 @@ func (g *gradebook) fill(book *table.Gradebook) *table.Filled {
 			}
 		}
 	}
-	filled.Name, filled.Content, filled.IsConverted = k.rewrite(edits)
+	if err := k.rewrite(filled, edits); err != nil {
+		return &table.Filled{Problem: err.Error()}
+	}
 	return filled
 }
 

@@ -261,7 +261,8 @@ func TestTheOutputDiffersOnlyInTheListedCells(outer *testing.T) {
 			}
 		}
 		rows = append(rows, []string{"Average", "", "", "1"})
-		book, _ := bookWith(outer, table.Settings{Fills: []table.Fill{{Column: "HW"}}}, write(rows), uploads...)
+		settings := table.Settings{Fills: []table.Fill{{Column: "HW"}}, Encoding: strings.Replace(encoding, "marked", "gbk", 1)}
+		book, _ := bookWith(outer, settings, write(rows), uploads...)
 
 		for _, change := range book.Filled.Changes {
 			number, err := strconv.Atoi(strings.TrimPrefix(change.Cell, "D"))
@@ -285,6 +286,7 @@ func FuzzFill(f *testing.F) {
 	f.Add("sep=|\nName|HW\n\x83|\nSam Roe", "B")
 	f.Add(inUTF16("\ufeffName\tHW [2]\r\nSam Roe\t\"\"", binary.BigEndian), "B")
 	in := grade.Input{Challenges: files("h", homework(f)), Results: files(solvedBy(f, "a", "Sam Roe")...)}
+	in.Encoding = "shift_jis"
 	f.Fuzz(func(t *testing.T, class, column string) {
 		fill := func(class string) *table.Filled {
 			in.Class, in.Fills = files("class.csv", class), []table.Fill{{Column: column, Points: "50"}}

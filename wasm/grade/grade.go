@@ -2,8 +2,8 @@ package grade
 
 import (
 	"cmp"
+	"errors"
 	"slices"
-	"strings"
 
 	"glassraft/core/say"
 	"glassraft/core/script"
@@ -43,6 +43,7 @@ type Input struct {
 
 // Grade returns a table with a row for each submission, ordered by file name. Only the teacher's own input can make it
 // fail, such as a file without a playable challenge, a class list without students, or a setting that matches nothing.
+// If the class list's encoding is unknown, the table has no gradebook, and a note asks for the encoding.
 func Grade(in Input) (*table.Table, error) {
 	set, err := newChallenges(in)
 	if err != nil {
@@ -52,7 +53,6 @@ func Grade(in Input) (*table.Table, error) {
 		return nil, err
 	}
 	r := newReader(in.Settings)
-	r.unreadLists = in.classCandidates()
 	submissions := slices.DeleteFunc(r.collectAll(in.Results), set.isTeachersFile)
 	if err := r.checkChoices(); err != nil {
 		return nil, err
@@ -63,8 +63,12 @@ func Grade(in Input) (*table.Table, error) {
 	var list *classList
 	for _, f := range in.Class {
 		submissions = slices.DeleteFunc(submissions, func(sub submission) bool { return sub.source == f.Name && sub.parsed == nil })
-		if list, err = r.readClass(f, namesOf(submissions)); err != nil {
-			return nil, say.Error("the class list {name}: {reason}", clean(f.Name, sourceLengthMax), err.Error())
+		list, err = r.readClass(f, namesOf(submissions))
+		switch name := say.Verbatim(clean(f.Name, sourceLengthMax)); {
+		case errors.Is(err, errEncoding):
+			r.note(table.AboutEncoding, true, say.Fill("The class list {file} is neither UTF-8 nor marked as UTF-16. Save it as CSV UTF-8, or choose its encoding.", name))
+		case err != nil:
+			return nil, say.Error("the class list {name}: {reason}", name, err.Error())
 		}
 	}
 
@@ -99,14 +103,6 @@ func Grade(in Input) (*table.Table, error) {
 	}
 	t.Challenges, t.Unknown, t.Notes, t.Columns = set.describe(), set.unknown, r.notes, r.columns
 	return t, nil
-}
-
-// classCandidates returns the files that may be the class list.
-func (in Input) classCandidates() []File {
-	if len(in.Class) > 0 || !in.FindsClass {
-		return in.Class
-	}
-	return slices.DeleteFunc(slices.Clone(in.Results), func(f File) bool { return strings.Contains(f.Name, "/") })
 }
 
 // namesOf returns the uploaders' or senders' names and the typed names.

@@ -58,7 +58,7 @@ func TestEachResultGetsARowThatSaysWhy(t *testing.T) {
 		"a long script":    {resultOf(h, "A", best) + strings.Repeat("#\n", 100_000), "file|not counted||Damaged: it has 200"},
 		"prose":            {"I attach result1.txt.", "file|not counted||The file holds no result, and no link to one."},
 		"empty":            {"\n", "file|not counted||The file can't be read: it is empty."},
-		"a picture":        {"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR", "file|not counted||The file can't be read: it is not a text file, a spreadsheet or a zip archive."},
+		"a picture":        {"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR", "file|not counted||The file can't be read: it is not a text file, a spreadsheet or a zip archive; if it is UTF-16"},
 		"old Excel":        {"\xd0\xcf\x11\xe0", "file|not counted||The file can't be read: it is in an old or encrypted format of Office; save it as CSV or .xlsx."},
 		"a cut archive":    {zipOf(t, "a", h)[:50], "file|not counted||The file can't be read: it is a damaged archive"},
 	} {

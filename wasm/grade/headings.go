@@ -101,7 +101,6 @@ func labelOf(cell string) rowLabel { return labelByText[strings.Join(words(cell)
 var (
 	labelByText   = map[string]rowLabel{}
 	roleByHeading = map[string]role{}
-	headingWords  = map[string]bool{} // the known column headers, with their accents intact
 	fillerWords   = words(fillers)
 	othersWords   = words(otherPeople)
 
@@ -118,16 +117,8 @@ func init() {
 	for r, list := range headings {
 		for heading := range strings.FieldsSeq(list) {
 			roleByHeading[strings.Join(words(heading), "")] = role(r)
-			headingWords[heading] = true
 		}
 	}
-}
-
-// isHeadingWord reports whether a lower-case word is a known column header. Single characters are rejected, since they
-// could match by chance.
-func isHeadingWord(word string) bool {
-	word = withoutFillers(word)
-	return headingWords[word] && len([]rune(word)) > 1
 }
 
 func withoutFillers(word string) string {

@@ -38,9 +38,9 @@ func (c *collector) addMessage(sub submission, m *mail.Message, depth int) {
 		case part.FileName != "":
 			attached = append(attached, c.collect(Text(sub.path+"/"+path.Base(part.FileName), string(part.Content)), depth+1)...)
 		case part.IsHTML:
-			texts = append(texts, markupText(fromDamagedUTF8(part.Content)))
+			texts = append(texts, markupText(validUTF8(string(part.Content))))
 		default:
-			texts = append(texts, fromDamagedUTF8(part.Content))
+			texts = append(texts, validUTF8(string(part.Content)))
 		}
 	}
 	hasResult := slices.ContainsFunc(attached, submission.isResult) || slices.ContainsFunc(texts, isResultCell)

@@ -237,22 +237,6 @@ func TestAFailureThatMayBeTheLastAttemptGetsANote(t *testing.T) {
 	require.Equal(t, "y----", marks(bookOf(t, seminar, "form.csv", form(failed, solved))))
 }
 
-func TestTheClassListShowsTheEncodingOfAnArchive(t *testing.T) {
-	t.Parallel()
-	const class = "ФИО\nИван Петров\nОльга Юдина\n"
-	archive := zipOf(t, solvedBy(t, encoded(t, "ibm866", "Иван Петров/hw.txt"), "")...)
-	for _, in := range []grade.Input{
-		{Class: files("class.csv", class), Results: files("all.zip", archive)},
-		{FindsClass: true, Results: files("class.csv", class, "all.zip", archive)},
-	} {
-		in.Challenges = files("h", homework(t))
-		got, err := grade.Grade(in)
-		require.NoError(t, err)
-		require.Equal(t, "y-", marks(got.Gradebook))
-		require.Equal(t, "all.zip was read as ibm866.", got.Notes[0].Text)
-	}
-}
-
 func bookWith(t testing.TB, settings table.Settings, class string, pairs ...string) (*table.Gradebook, []table.Note) {
 	got, err := grade.Grade(grade.Input{Challenges: files("h", homework(t)), Class: files("class.csv", class), Results: files(pairs...), Settings: settings})
 	require.NoError(t, err)
@@ -272,7 +256,7 @@ func TestTheTeacherGivesResultsToStudents(t *testing.T) {
 	require.Equal(t, "--yyy", marks(book))
 	require.Contains(t, book.Assigned, "\n'=x/Wei Chen.txt,wchen8,Wei Chen\n")
 
-	saved, err := grade.ReadAssigned(grade.Text("assigned.csv", book.Assigned))
+	saved, err := grade.ReadAssigned(grade.Text("assigned.csv", book.Assigned), "")
 	require.NoError(t, err)
 	again, _ := bookWith(t, table.Settings{Assigned: saved}, seminar, "Downloads/all.zip", zipOf(t, uploads...))
 	require.Equal(t, "--yyy", marks(again))
@@ -300,7 +284,7 @@ func FuzzAssigned(f *testing.F) {
 	f.Add("Source;Student\nx;Wei Chen", "Team Blue/张伟007 sam_roe\xff")
 	result := resultOf(homework(f), "", best)
 	f.Fuzz(func(t *testing.T, content, name string) {
-		assigned, _ := grade.ReadAssigned(grade.Text("a.csv", content))
+		assigned, _ := grade.ReadAssigned(grade.Text("a.csv", content), "gbk")
 		book, _ := bookWith(t, table.Settings{Assigned: assigned}, seminar, name+".txt", result)
 		require.Len(t, book.Students, 5)
 	})

@@ -14,9 +14,6 @@ type reader struct {
 	table.Settings
 	metadata map[string][]student // uploaders by path, from receipts and metadata files
 
-	unreadLists []File // possible class lists that listedNames hasn't read yet
-	listed      []string
-
 	notes          []table.Note
 	columns        []string        // the columns that the teacher can choose from
 	matchedChoices map[string]bool // the values of NameColumn and IDColumn that matched a column
@@ -27,24 +24,6 @@ const notesMax = 10
 
 func newReader(s table.Settings) *reader {
 	return &reader{Settings: s, metadata: map[string][]student{}, matchedChoices: map[string]bool{"": true}}
-}
-
-// listedNames returns the names in the possible class lists, which help to guess the encoding of an archive's file
-// names. Few archives need that, so the lists are read on demand. A list whose own encoding is uncertain is skipped,
-// because the same wrong guess would then seem right for the archive.
-func (r *reader) listedNames() []string {
-	for _, f := range r.unreadLists {
-		trial := newReader(r.Settings)
-		k, err := trial.readClass(f, nil)
-		if err != nil || slices.ContainsFunc(trial.notes, func(n table.Note) bool { return n.Asks }) {
-			continue
-		}
-		for _, s := range k.students {
-			r.listed = append(r.listed, s.name)
-		}
-	}
-	r.unreadLists = nil
-	return r.listed
 }
 
 // collectAll returns the submissions of all files, in the order of their names.

@@ -1,21 +1,24 @@
 package grade
 
 import (
+	"bytes"
 	"cmp"
-	"encoding/binary"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
-	"glassraft/wasm/internal/filekind"
+	"golang.org/x/text/encoding"
+
+	"glassraft/core/say"
+	"glassraft/wasm/grade/table"
 )
 
 // originalCSV is a class list in CSV as the teacher gave it. It is zero for any other format.
 type originalCSV struct {
-	content []byte
-	text    string // decoded
+	content  []byte
+	encoding encoding.Encoding
+	text     string // decoded
 	csvLayout
 }
 
@@ -28,47 +31,50 @@ func (o originalCSV) usualDecimalSign() string {
 	return "."
 }
 
-// rewrite returns the class list with some cells changed, and a name for it. If it can't keep all other bytes, it converts the list to CSV.
-func (k *classList) rewrite(edits []edit) (name string, content []byte, isConverted bool) {
+// rewrite sets the name and the content of the class list with some cells changed. It converts any list other than
+// ordinary CSV.
+func (k *classList) rewrite(filled *table.Filled, edits []edit) (err error) {
 	slices.SortFunc(edits, func(a, b edit) int { return cmp.Or(a.row-b.row, a.column-b.column) })
 	extension := path.Ext(k.source)
 	stem := strings.TrimSuffix(path.Base(k.source), extension) + "-graded"
-	if content, ok := k.original.splice(edits); ok {
-		return stem + cmp.Or(extension, ".csv"), content, false
+	if k.original.content == nil || strings.IndexByte(separators, k.original.separator) < 0 {
+		filled.Name, filled.Content, filled.IsConverted = stem+".csv", []byte(convert(k.sheet, edits)), true
+		return nil
 	}
-	return stem + ".csv", []byte(convert(k.sheet, edits)), true
+	filled.Name = stem + cmp.Or(extension, ".csv")
+	filled.Content, err = k.original.encode(k.original.splice(edits))
+	return err
 }
 
-// splice applies edits directly to the file's bytes, which preserves its encoding. It locates cells by counting
-// separators and line ends, which are ASCII in every encoding, and reports whether that worked. The edits must be
-// sorted, and not in the first row.
-func (o originalCSV) splice(edits []edit) (content []byte, ok bool) {
-	if o.content == nil || strings.IndexByte(separators, o.separator) < 0 {
-		return nil, false
-	}
-	units := unitsOf(o.content)
-	inText := codeUnits{content: []byte(o.text), size: 1}.delimiters(o.separator)
-	inFile := units.delimiters(o.separator)
-	if len(inText) != len(inFile) { // In some East Asian encodings, the byte | can be half of a character.
-		return nil, false
-	}
+// splice returns the file's text with edits applied. The edits must be sorted.
+func (o originalCSV) splice(edits []edit) string {
+	var b strings.Builder
 	copied := 0
 	for cell := range cellsOf(o.text[o.start:], o.separator) {
 		text, count := o.textFor(cell, edits)
 		if count == 0 {
 			continue
 		}
-		after, _ := slices.BinarySearch(inText, o.start+cell.end)
-		start := inFile[after]
+		kept := cell.end
 		if edits[0].column == cell.column {
-			before, _ := slices.BinarySearch(inText, o.start+cell.start-1)
-			start = inFile[before] + units.size
+			kept = cell.start
 		}
-		content = append(content, o.content[copied:start]...)
-		content = units.appendASCII(content, text)
-		copied, edits = inFile[after], edits[count:]
+		b.WriteString(o.text[copied:o.start+kept] + text)
+		copied, edits = o.start+cell.end, edits[count:]
 	}
-	return append(content, o.content[copied:]...), true
+	return b.String() + o.text[copied:]
+}
+
+// encode returns the file with another text, but the same encoding, byte order mark and padding. It fails if that would
+// also change characters that weren't edited.
+func (o originalCSV) encode(text string) ([]byte, error) {
+	old, oldErr := o.encoding.NewEncoder().Bytes([]byte(o.text))
+	edited, err := o.encoding.NewEncoder().Bytes([]byte(text))
+	before, after, found := bytes.Cut(o.content, old)
+	if oldErr != nil || err != nil || !found {
+		return nil, say.Error("the class list has characters that its encoding lacks; choose another encoding, or save it as CSV UTF-8")
+	}
+	return slices.Concat(before, edited, after), nil
 }
 
 // textFor returns the text to write at a cell, and how many of the leading edits it covers. At the end of a short row,
@@ -86,55 +92,6 @@ func (o originalCSV) textFor(cell rawCell, edits []edit) (text string, count int
 		column, count = e.column, count+1
 	}
 	return text, count
-}
-
-// codeUnits is a file as a sequence of bytes, or of pairs of them for UTF-16.
-type codeUnits struct {
-	content []byte
-	size    int
-	low     int // the offset of the low byte in a unit
-}
-
-func unitsOf(content []byte) codeUnits {
-	whole, isUTF16 := filekind.FromUTF16(content)
-	if !isUTF16 || len(content) < 2 {
-		return codeUnits{content: content, size: 1}
-	}
-	units := codeUnits{content: content, size: 2}
-	if first, _ := utf8.DecodeRuneInString(whole); first != rune(binary.LittleEndian.Uint16(content)) {
-		units.low = 1
-	}
-	return units
-}
-
-// is reports whether the unit at an offset is one of the given ASCII characters.
-func (u codeUnits) is(offset int, characters string) bool {
-	hasHighByte := u.size == 2 && u.content[offset+1-u.low] != 0
-	return !hasHighByte && strings.IndexByte(characters, u.content[offset+u.low]) >= 0
-}
-
-// delimiters returns the offsets of all separators and line ends, and that of the end of the text.
-func (u codeUnits) delimiters(separator byte) (offsets []int) {
-	end := len(u.content) - len(u.content)%u.size
-	for end > 0 && u.is(end-u.size, padding) {
-		end -= u.size
-	}
-	characters := string([]byte{separator, '\r', '\n'})
-	for offset := 0; offset < end; offset += u.size {
-		if u.is(offset, characters) {
-			offsets = append(offsets, offset)
-		}
-	}
-	return append(offsets, end)
-}
-
-func (u codeUnits) appendASCII(content []byte, text string) []byte {
-	for _, c := range []byte(text) {
-		var unit [2]byte
-		unit[u.low] = c
-		content = append(content, unit[:u.size]...)
-	}
-	return content
 }
 
 // convert returns a sheet as CSV, with edits applied. It preserves empty rows and pads short ones, unless that would

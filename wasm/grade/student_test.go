@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/text/encoding/htmlindex"
 
 	"glassraft/wasm/grade"
 	"glassraft/wasm/grade/table"
@@ -124,43 +123,6 @@ func TestColumnsAreNeverGuessedSilently(t *testing.T) {
 	require.EqualError(t, err, "no sheet with results has the column “Name” (columns found: Nafn)")
 }
 
-func encoded(t testing.TB, encoding, text string) string {
-	e, err := htmlindex.Get(encoding)
-	require.NoError(t, err)
-	text, err = e.NewEncoder().String(text)
-	require.NoError(t, err)
-	return text
-}
-
-var namesByEncoding = map[string]string{
-	"gbk": "王小明", "big5": "陳怡君", "shift_jis": "山田 太郎", "euc-kr": "김민준", "windows-1250": "Łucja Wiśniewska", "windows-1251": "Иван Петров",
-	"windows-1252": "Søren Muñoz", "windows-1253": "Νίκος Παππάς", "windows-1254": "Ayşe Doğan",
-}
-
-func TestAnEncodingIsRightOrSaidToBeUncertain(t *testing.T) {
-	t.Parallel()
-	for encoding, name := range namesByEncoding {
-		sheet := func(typed string) string {
-			return encoded(t, encoding, "Name,Link\n"+name+","+linkTo(t, resultOf(homework(t), typed, best)))
-		}
-		got := graded(t, "a.csv", sheet(name))
-		require.Equal(t, name, got.Rows[0].Who, "the name in the result shows the encoding")
-		require.Equal(t, table.Note{About: table.AboutEncoding, Text: "a.csv was read as " + encoding + "."}, got.Notes[0])
-
-		got = graded(t, "a.csv", sheet(""))
-		require.True(t, got.Rows[0].Who == name || got.Notes[0].Asks, "%s: %s", encoding, got.Rows[0].Who)
-		require.Equal(t, name, gradedWith(t, table.Settings{Encoding: encoding}, "a.csv", sheet("")).Rows[0].Who)
-	}
-	_, err := grade.Grade(grade.Input{Settings: table.Settings{Encoding: "chinese2"}})
-	require.ErrorContains(t, err, "chinese2 is not a known encoding")
-}
-
-func TestNamesInAnArchiveMayHaveAnOldEncoding(t *testing.T) {
-	t.Parallel()
-	name := encoded(t, "windows-1251", "Иван Петров_17_assignsubmission_file/hw.txt")
-	require.Equal(t, []string{"Иван Петров"}, lines(graded(t, "a.zip", zipOf(t, name, resultOf(homework(t), "", best))), "who"))
-}
-
 // mails returns one student's solution as mail programs save it.
 func mails(t testing.TB) map[string]string {
 	result := resultOf(homework(t), "", best)
@@ -230,14 +192,6 @@ func FuzzMail(f *testing.F) {
 		f.Add(content)
 	}
 	f.Fuzz(func(t *testing.T, content string) { requireSoundTable(t, "a.eml", content) })
-}
-
-func FuzzEncoding(f *testing.F) {
-	for encoding, name := range namesByEncoding {
-		f.Add(encoded(f, encoding, name))
-	}
-	address := linkTo(f, resultOf(homework(f), "", best))
-	f.Fuzz(func(t *testing.T, name string) { requireSoundTable(t, "a.csv", "name,link\n"+name+","+address) })
 }
 
 // FuzzPlatform changes the names and the metadata in a platform's archive. The result in it must not get lost.

@@ -19,34 +19,22 @@ const (
 	keyLengthMax    = 1000
 )
 
-// magicBytes is how many leading bytes decode needs to recognize a binary format.
+// magicBytes is how many leading bytes checkFormat needs to recognize a binary format.
 const magicBytes = 64
 
-// padding holds the characters that old programs append to a text file.
-const padding = "\x00\x1a"
+var errBinary = say.Error("it is not a text file, a spreadsheet or a zip archive; if it is UTF-16 without a byte order mark, save it as UTF-8")
 
-// decode returns a file's text without a byte order mark. It calls charset if the file is neither UTF-8 nor UTF-16.
-func decode(content []byte, charset func([]byte) string) (string, error) {
+// checkFormat returns an error if a file has a well-known format that we can't read.
+func checkFormat(content []byte) error {
 	switch filekind.Of("", content[:min(len(content), magicBytes)]) {
 	case filekind.OldOffice:
-		return "", say.Error("it is in an old or encrypted format of Office; save it as CSV or .xlsx")
+		return say.Error("it is in an old or encrypted format of Office; save it as CSV or .xlsx")
 	case filekind.PDF:
-		return "", say.Error("it is a PDF; ask for the result's link or file")
+		return say.Error("it is a PDF; ask for the result's link or file")
 	case filekind.SavedRun:
-		return "", say.Error("it is a saved run; ask for the result's link or file")
+		return say.Error("it is a saved run; ask for the result's link or file")
 	}
-	text, isUTF16 := filekind.FromUTF16(content)
-	if !isUTF16 {
-		text = string(content)
-	}
-	text = strings.TrimRight(text, padding)
-	if strings.Contains(text, "\x00") && !hasLink(text, resultPrefix) {
-		return "", say.Error("it is not a text file, a spreadsheet or a zip archive")
-	}
-	if !utf8.ValidString(text) {
-		text = charset([]byte(text))
-	}
-	return strings.TrimLeft(text, "\ufeff"), nil
+	return nil
 }
 
 // clean returns a text as one line of limited length, without characters that control a terminal or the direction of text.

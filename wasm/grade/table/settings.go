@@ -1,6 +1,8 @@
 package table
 
-// Settings are the teacher's choices. Package grade guesses a column or an encoding that is left empty.
+import "glassraft/core/say"
+
+// Settings are the teacher's choices. Package grade guesses a column that is left empty.
 type Settings struct {
 	// NameColumn and IDColumn select columns in the sheets with results, by header or letter. NameColumn may join two
 	// columns, as in "B+C".
@@ -23,17 +25,35 @@ type Fill struct {
 	Points string // what a solution is worth; "" uses the points stated in the class list
 }
 
-// Encodings are the candidates when package grade guesses an encoding, the likeliest first. Settings.Encoding may be
-// any encoding that browsers support.
-var Encodings = []string{
-	"windows-1252", "windows-1250", "windows-1251", "euc-kr", "gbk", "shift_jis", "big5",
-	"windows-1253", "windows-1254", "windows-1255", "windows-1256", "windows-1257", "macintosh", "ibm866",
+// Encoding is an encoding that the teacher can choose.
+type Encoding struct {
+	Name  string // the value to use in Settings.Encoding
+	Label say.Text
+}
+
+// Encodings are the common encodings. Settings.Encoding may be any encoding that browsers support.
+//
+// Translators: the languages for which an old encoding of text is used.
+var Encodings = []Encoding{
+	{"windows-1252", "Western European"}, {"macintosh", "Western European, Mac"}, {"windows-1250", "Central European"},
+	{"windows-1257", "Baltic"}, {"windows-1251", "Cyrillic"}, {"ibm866", "Cyrillic, DOS"}, {"windows-1253", "Greek"},
+	{"windows-1254", "Turkish"}, {"windows-1255", "Hebrew"}, {"windows-1256", "Arabic"}, {"gbk", "Simplified Chinese"},
+	{"big5", "Traditional Chinese"}, {"shift_jis", "Japanese"}, {"euc-kr", "Korean"}, {"utf-16le", "Unicode"},
+	{"utf-16be", "Unicode"},
+}
+
+// EncodingNames returns the names of Encodings.
+func EncodingNames() (names []string) {
+	for _, e := range Encodings {
+		names = append(names, e.Name)
+	}
+	return names
 }
 
 // Note says how a file was read.
 type Note struct {
 	About Topic
-	Asks  bool // the guess is uncertain, so the teacher should decide
+	Asks  bool // the teacher should decide
 	Text  string
 }
 

@@ -66,10 +66,7 @@ func Of(name string, head []byte) Kind {
 			return s.kind
 		}
 	}
-	if decoded, is := FromUTF16(head); is {
-		text = decoded
-	}
-	text = strings.TrimLeft(text, "\ufeff")
+	text = Text(head)
 
 	// Identify a script by its first statement alone. Its comments, requests and expected output may contain any text.
 	if IsScript(text) || isInteractionTest(text) {
@@ -103,11 +100,7 @@ func IsScript(text string) bool {
 // ScriptText returns a file's text as a text field would hold it, and reports whether the file is meant as a script. It
 // may have mistakes, and may lack the version line if it begins like a lesson.
 func ScriptText(content []byte) (text string, isScript bool) {
-	text, isUTF16 := FromUTF16(content)
-	if !isUTF16 {
-		text = string(content)
-	}
-	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimLeft(text, "\ufeff"))
+	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(Text(content))
 	verb := strings.ToLower(strings.TrimSuffix(firstWord(firstStatement(text)), ":"))
 	beginsLikeLesson := slices.Contains([]string{"glassraft", "challenge", "config", "title", "level", "section", "say", "ask"}, verb)
 	isText := utf8.ValidString(text) && !strings.Contains(text, "\x00")

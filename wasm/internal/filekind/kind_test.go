@@ -115,7 +115,7 @@ func TestKinds(t *testing.T) {
 		"a link that is cut off":     {"#result1.300.Ab", filekind.Results},
 		"a mail that quotes raft":    {"10:15:30 S1 became leader at term 2, see " + resultLink, filekind.Results},
 		"a link that mail has split": {"#res=\nult1.300.Ab", filekind.Results},
-		"a link in UTF-16":           {inUTF16(resultLink, binary.BigEndian), filekind.Results},
+		"a link in UTF-16":           {inUTF16("\ufeff"+resultLink, binary.BigEndian), filekind.Results},
 	} {
 		require.Equal(t, row.want, kindOf(row.content), name)
 	}

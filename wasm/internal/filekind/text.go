@@ -1,45 +1,20 @@
 package filekind
 
 import (
-	"bytes"
-	"encoding/binary"
 	"iter"
 	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf16"
+
+	xunicode "golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
-// FromUTF16 decodes a UTF-16 file, and keeps any byte order mark. It returns false if the file isn't UTF-16.
-func FromUTF16(content []byte) (string, bool) {
-	order := utf16Order(content)
-	if order == nil {
-		return "", false
-	}
-	units := make([]uint16, len(content)/2)
-	for i := range units {
-		units[i] = order.Uint16(content[2*i:])
-	}
-	return string(utf16.Decode(units)), true
-}
-
-// utf16Order recognises UTF-16 by its byte order mark, or by the zero bytes of ASCII characters. It returns nil for other files.
-func utf16Order(content []byte) binary.ByteOrder {
-	head := content[:min(len(content), 2000)]
-	var zeros [2]int
-	for i, c := range head {
-		if c == 0 {
-			zeros[i%2]++
-		}
-	}
-	hasZerosAt := func(parity int) bool { return zeros[parity] > len(head)/4 && zeros[1-parity] <= len(head)/20 }
-	switch {
-	case bytes.HasPrefix(head, []byte{0xff, 0xfe}), hasZerosAt(1):
-		return binary.LittleEndian
-	case bytes.HasPrefix(head, []byte{0xfe, 0xff}), hasZerosAt(0):
-		return binary.BigEndian
-	}
-	return nil
+// Text returns a file's text without byte order marks at its start, or half a character at its end. It converts UTF-16
+// that has a mark, and leaves the bytes of any other file as they are.
+func Text(content []byte) string {
+	text, _, _ := transform.Bytes(xunicode.BOMOverride(transform.Nop), content) // It replaces what it can't read.
+	return strings.TrimSuffix(strings.TrimLeft(string(text), "\ufeff"), "\ufffd")
 }
 
 // statements returns the lines of a text that are neither empty nor a script's comments, without the spaces around them.

@@ -138,29 +138,35 @@ func drawGradedChallenges(b *ui.Builder, t *table.Answer) {
 	}
 }
 
-// drawGradeSettings draws the menus that override the worker's guesses about columns and the encoding.
+// drawGradeSettings draws the menus that override the worker's guesses about columns, and the menu of encodings.
 func drawGradeSettings(b *ui.Builder, t *table.Answer) {
 	hasEncoding := slices.ContainsFunc(t.Notes, func(n table.Note) bool { return n.About == table.AboutEncoding })
 	if len(t.Columns) == 0 && !hasEncoding {
 		return
 	}
 	row := b.Add("card", "grades.settings", "div", "class", "settings")
-	menu := func(id action.ID, label say.Text, choices []string, chosen string) {
+	drawMenu := func(id action.ID, label, unset say.Text, chosen string) string {
 		key := b.Add(row, string(id), "label")
 		b.Text(key, key+".label", "span", label)
-		b.Control(key, key+".select", "select", cmp.Or(chosen, grades.Automatic), "data-change", string(id), "data-testid", string(id))
-		b.Text(key+".select", key+".automatic", "option", "Automatic", "value", grades.Automatic)
-		for i, choice := range choices {
-			b.Text(key+".select", key+"."+strconv.Itoa(i), "option", "", "value", choice, "translate", "no")
-			b.LastElement().Text = choice
+		menu := b.Control(key, key+".select", "select", cmp.Or(chosen, grades.Unset), "data-change", string(id), "data-testid", string(id))
+		b.Text(menu, menu+".unset", "option", unset, "value", grades.Unset)
+		return menu
+	}
+	drawColumns := func(menu string) {
+		for i, column := range t.Columns {
+			b.Text(menu, menu+"."+strconv.Itoa(i), "option", "", "value", column, "translate", "no")
+			b.LastElement().Text = column
 		}
 	}
 	if len(t.Columns) > 0 {
-		menu(action.GradeNameColumn, "Column with the name", t.Columns, t.Settings.NameColumn)
-		menu(action.GradeIDColumn, "Column with the id", t.Columns, t.Settings.IDColumn)
+		drawColumns(drawMenu(action.GradeNameColumn, "Column with the name", "Automatic", t.Settings.NameColumn))
+		drawColumns(drawMenu(action.GradeIDColumn, "Column with the id", "Automatic", t.Settings.IDColumn))
 	}
 	if hasEncoding {
-		menu(action.GradeEncoding, "Encoding", table.Encodings, t.Settings.Encoding)
+		menu := drawMenu(action.GradeEncoding, "Encoding", "Choose an encoding", t.Settings.Encoding)
+		for _, e := range table.Encodings {
+			b.Text(menu, menu+"."+e.Name, "option", say.Fill("{language} ({encoding})", e.Label, say.Verbatim(e.Name)), "value", e.Name)
+		}
 	}
 }
 

@@ -43,7 +43,7 @@ func (m *Model) change(edit func(*table.Settings)) error {
 // setting returns an action that changes one of the settings. field points to that setting.
 func (m *Model) setting(id action.ID, help say.Text, field func(*table.Settings) *string) action.Action {
 	return action.Action{ID: id, Help: help, Enabled: m.hasTable, Do: func(value string) error {
-		if value == Automatic {
+		if value == Unset {
 			value = ""
 		}
 		return m.change(func(s *table.Settings) { *field(s) = value })

@@ -42,9 +42,9 @@ type Model struct {
 // LinkField is the name of the text field for the link to the teacher's challenge.
 const LinkField = "challenge-link"
 
-// Automatic is the value of the menu option that leaves a setting to the worker. Its leading space distinguishes it
-// from every column header.
-const Automatic = " automatic"
+// Unset is the value of the menu option that leaves a setting empty. Its leading space distinguishes it from every
+// column header.
+const Unset = " unset"
 
 // ownMax limits Model.Own.
 const ownMax = 3
