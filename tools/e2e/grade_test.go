@@ -56,7 +56,6 @@ func TestAGradebookIsMadeFromDroppedFiles(t *testing.T) {
 	p.WaitUntil(t, `document.body.innerText.includes("A gradebook also needs the challenges")`)
 	evaluate[any](p, `["https://example.org/#challenge.ghost-write"].forEach(`+pasteScript+`)`)
 	p.WaitUntil(t, query(testID("gradebook-row"))+"?.textContent.startsWith('Student A00711')")
-	p.WaitUntil(t, `document.querySelector(".before-import").innerText.includes("as a new column")`)
 	evaluate[any](p, `(menu => {
 		menu.value = "Nafn";
 		menu.dispatchEvent(new Event("change", { bubbles: true }));
@@ -104,6 +103,32 @@ func TestTheTeachersOwnFileIsFilledIn(t *testing.T) {
 	// WebKit's bar of downloads moves the dialog, so a second click may miss.
 	_, content = p.Download(t, func() { evaluate[any](p, query(testID("grade-save-assigned"))+".click()") })
 	require.Equal(t, "\ufeffsource,student,name\nKim Lee.txt,008,Kim Lee\n", string(content))
+}
+
+// A teacher chooses the encoding of a class list from Excel, and accepts a likely student.
+func TestAnEncodingIsChosenAndAQuestionAnswered(t *testing.T) {
+	t.Parallel()
+	const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n"
+	p := openPage(t)
+	evaluate[any](p, `(() => {
+		const dataTransfer = new DataTransfer();
+		dataTransfer.items.add(new File([`+quoted(t, homework+"result Zoë Lee\n  campaign 1\n")+`], "Zoë Lee 0049999.txt"));
+		dataTransfer.items.add(new File([`+quoted(t, homework)+`], "homework.txt"));
+		dataTransfer.items.add(new File(["Name,ID,HW (max 5)\nZo", new Uint8Array([0xeb]), " Lee,0041901,\nSam Roe,0041902,\n"], "class.csv"));
+		document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+	})()`)
+	p.WaitUntil(t, query(testID("grades-offered"))+" !== null")
+	p.press("grade-against-0")
+	p.WaitUntil(t, query(testID("grades-offered"))+" === null")
+	require.False(t, p.exists("grade-save-filled"))
+	p.choose("grade-encoding", "windows-1252")
+	p.WaitUntil(t, "document.activeElement === "+query(testID("grade-fill-column-0")))
+	p.choose("grade-fill-column-0", "0")
+	p.WaitUntil(t, query(testID("fill-status"))+".textContent.startsWith('0 cells')")
+	p.press("grade-accept-0-0")
+	p.WaitUntil(t, query(testID("fill-change"))+" !== null")
+	_, content := p.Download(t, func() { p.clickOnly(testID("grade-save-filled")) })
+	require.Equal(t, "Name,ID,HW (max 5)\nZo\xeb Lee,0041901,5\nSam Roe,0041902,\n", string(content))
 }
 
 // Pressing the button takes the focus from the points, which starts the grading. That may end before or after the click does.

@@ -27,14 +27,14 @@ var gradeSubcommand = cli.Subcommand{
 	Examples: []cli.Example{
 		{Command: "grade -challenge homework.txt results", Description: "check the submissions in the results folder against your challenge"},
 		{Command: "grade -challenge homework.txt -csv -o grades.csv form.xlsx", Description: "check the links in a spreadsheet, and write a file for Excel"},
-		{Command: "grade -challenge homework.txt -class canvas.csv -o gradebook.csv submissions.zip", Description: "write a gradebook that Canvas can import"},
+		{Command: "grade -challenge homework.txt -class class.csv submissions.zip", Description: "print the score of each student in your class list"},
 		{Command: "grade -challenge homework.txt -class canvas.csv -fill HW4 -o graded.csv submissions.zip", Description: "write the scores into the HW4 column of a copy of your class list"},
 		{Command: "grade results.zip", Description: "grade submissions for the built-in challenges"},
 	},
 	FlagGroups: []cli.FlagGroup{
 		{Names: []string{"challenge", "class", "csv", "o"}},
 		{Title: "To fill in your class list", Names: []string{"fill", "points"}},
-		{Title: "If a note asks you to choose", Names: []string{"assign", "name-column", "id-column", "encoding"}},
+		{Title: "If grade asks you to choose", Names: []string{"assign", "name-column", "id-column", "encoding"}},
 	},
 	Completions: map[string]func() []string{"challenge": scriptfile.ChallengeNames, "encoding": table.EncodingNames},
 	Details:     gradeDetails,
@@ -48,12 +48,13 @@ RESULT is a student's submission, as a file or a link. It can also be a text fil
 .xlsx or .ods) that contains such links, or a folder or zip archive with any of these. Use - to read standard input.
 
 With -class, the table has a row for each student and a column for each challenge that you pass to -challenge. A submission
-is credited to the student whose ID, login, email address or name appears in its file path or spreadsheet row. Without -class,
-it is credited to the sender that Canvas, Blackboard, Gradescope, Moodle, Brightspace, the form or the email recorded.
+is credited to the student whose ID, login, email address or name appears in its file path or spreadsheet row. A doubtful
+match gives no grade: it is listed as a question, with the line for -assign that accepts it. Without -class, a submission is
+credited to the sender that Canvas, Blackboard, Gradescope, Moodle, Brightspace, the form or the email recorded.
 
 With -fill, -o saves a copy of your class list in which only the grades in that column change. No grade is erased or lowered.
-The changes are listed on standard error, so you can preview them by leaving out -o. Read the warnings there before you
-import the file, because an import can overwrite grades.
+The changes are listed on standard error, so you can preview them by leaving out -o. This is the only file that is meant for
+an import, so with a class list from Canvas or Moodle, grade writes no other CSV.
 
 The file for -assign is a CSV file that begins with the line source,student. Each further line has a submission's path and a
 student's ID, email address or name. For group work, add a line for each member. The web app can write this file for you.
@@ -64,8 +65,8 @@ finds among the submissions. A submission for an altered challenge isn't counted
 
 ` + table.Caution + `
 
-The exit status is 0 if grade produced a table, even if some submissions failed, and 2 if a challenge, a column or a name on
-the command line can't be used.
+The exit status is 0 if grade produced a table, even if some submissions failed or there are questions, and 2 if a challenge,
+a class list, a column or a name on the command line can't be used.
 `
 
 func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
@@ -117,7 +118,8 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 		case len(graded.Rows) == 0:
 			return cli.UsageError("no results in %s", strings.Join(results, ", "))
 		case *classList != "" && graded.Gradebook == nil:
-			return cli.UsageError("-class %s: it is neither UTF-8 nor marked as UTF-16; save it as CSV UTF-8, or give its encoding with -encoding:\n%s", *classList, formatEncodings())
+			printEncodings(stderr)
+			return cli.UsageError("-class %s: it is neither UTF-8 nor marked as UTF-16; save it as CSV UTF-8, or give its encoding with -encoding", *classList)
 		}
 		if len(columns) > 0 {
 			return writeFilled(graded, len(columns), *output, stderr)
@@ -126,6 +128,11 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 			return err
 		}
 		isCSV := *asCSV || strings.HasSuffix(strings.ToLower(*output), ".csv")
+		if book := graded.Gradebook; book != nil && book.LMS != "" && isCSV {
+			fmt.Fprint(stderr, formatGradeColumns(book))
+			return cli.UsageError("-class %s: importing the gradebook into %s could erase grades, so it can't be saved as CSV; "+
+				"fill in a column with -fill (for a new column, first add its header to the class list)", *classList, book.LMS)
+		}
 		text := formatGrades(graded, isCSV)
 		if *output == "" {
 			_, err = io.WriteString(stdout, text)
@@ -175,8 +182,8 @@ func pairFills(columns, points []string) (fills []table.Fill, err error) {
 func writeFilled(t *table.Table, fills int, output string, stderr io.Writer) error {
 	book := t.Gradebook
 	switch {
-	case fills != len(book.Titles):
-		return cli.UsageError("-fill: give it once for each challenge, in this order: “%s”", strings.Join(book.Titles, "”, “"))
+	case fills != len(book.Challenges):
+		return cli.UsageError("-fill: give it once for each challenge, in this order: “%s”", strings.Join(book.Challenges, "”, “"))
 	case book.Filled == nil:
 		return cli.UsageError("-fill: want a column")
 	case book.Filled.Problem != "":

@@ -32,6 +32,7 @@ func TestGrade(t *testing.T) {
 	for name, content := range map[string]string{
 		"homework.txt": read(homework), "notes.txt": "Week 3", "class.csv": "Name,Student ID\nStudent A,007\nStudent B,008\n",
 		"marks.csv":            "Name;Student ID;HW 3 (max 10);HW 4\r\nStudent A;007;;\r\nStudent B;008;2,5;\r\n",
+		"canvas.csv":           "Student,ID,Section,HW (12)\nStudent A,101,1,EX\n",
 		"excel.csv":            "Name,HW (2 points)\nStudent A,\nZo\xeb,\n",
 		"text.xls":             "Name\tHW (2 points)\nStudent A\t\n",
 		"assigned.csv":         "source,student\nweek 3/a.txt,007\nweek 3/a.txt,Student B\n",
@@ -42,7 +43,7 @@ func TestGrade(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(own, name), []byte(content), 0o644))
 	}
 	class, form := filepath.Join(own, "class.csv"), filepath.Join(own, "form.csv")
-	filled := filepath.Join(t.TempDir(), "filled.csv")
+	canvas, filled := filepath.Join(own, "canvas.csv"), filepath.Join(t.TempDir(), "filled.csv")
 	marks := func(args ...string) []string {
 		return append([]string{"-challenge", homework, "-class", filepath.Join(own, "marks.csv"), results}, args...)
 	}
@@ -62,7 +63,10 @@ func TestGrade(t *testing.T) {
 		{[]string{"-challenge", course[0].Name + "x", results}, cli.StatusUsage, "", "(did you mean " + course[0].Name + "?)"},
 		{[]string{"-challenge", homework, "-class", class, results}, cli.StatusOK, "These match nobody, and don't count:\n", "2 students: 1 without a result"},
 		{[]string{"-challenge", homework, "-class", class, "-csv", results}, cli.StatusOK, "\nStudent A,007,1,1,\n", "Student B (008): No result was found, but "},
-		{[]string{"-challenge", homework, "-class", class, "-csv", results}, cli.StatusOK, "Student B,008,,0", "\nBefore you import the gradebook:\n  This new file is meant for"},
+		{marks("-class", canvas), cli.StatusOK, "Student A  101  1", "choose a column with -fill"},
+		{marks("-class", canvas, "-csv"), cli.StatusUsage, "", "into Canvas could erase grades, so it can't be saved as CSV; fill in a column with -fill"},
+		{marks("-class", canvas, "-o", filled), cli.StatusUsage, "", "fill in a column with -fill"},
+		{marks("-fill", "C"), cli.StatusOK, "", "\nBefore you import your file:\n  If you have changed a grade"},
 		{[]string{"-challenge", homework, form}, cli.StatusOK, "\nStudent A ", "Choose the columns with -name-column"},
 		{[]string{"-challenge", homework, "-name-column", "B", form}, cli.StatusOK, "\nStudent B ", "the name comes from “Nafn”"},
 		{[]string{"-challenge", "https://example.org/#challenge." + course[0].Name, results}, cli.StatusOK, "Unknown challenge", "from the course."},
@@ -74,7 +78,7 @@ func TestGrade(t *testing.T) {
 		{marks("-fill", "C", "-o", filepath.Join(own, "a.xls")), cli.StatusUsage, "", "not workbooks"},
 		{marks("-csv", "-o", filepath.Join(own, "a.ods")), cli.StatusUsage, "", "not workbooks"},
 		{marks("-class", filepath.Join(own, "text.xls"), "-fill", "B", "-o", filepath.Join(own, "b.xls")), cli.StatusOK, "", "1 cell of your file"},
-		{marks("-class", filepath.Join(own, "excel.csv"), "-fill", "B", "-o", filled), cli.StatusUsage, "", "with -encoding:\n  windows-1252  Western European\n"},
+		{marks("-class", filepath.Join(own, "excel.csv"), "-fill", "B", "-o", filled), cli.StatusUsage, "", "give its encoding with -encoding"},
 		{marks("-class", filepath.Join(own, "excel.csv"), "-encoding", "windows-1252"), cli.StatusOK, "Zoë", "excel.csv was read as windows-1252."},
 		{marks("-fill", "HW 4"), cli.StatusUsage, "", "what “HW 4” is worth"},
 		{marks("-fill", "HW"), cli.StatusUsage, "", "fits several columns"},
@@ -134,6 +138,37 @@ func TestAGradebookMentionsIdenticalMoves(t *testing.T) {
 	table, summary := run(original, copied)
 	require.Contains(t, table, "group 1 (2 results")
 	require.NotContains(t, summary, line)
+}
+
+func TestGradeSaysWhatAnswersItsQuestions(t *testing.T) {
+	t.Parallel()
+	result, err := os.ReadFile(homeworkFolder + "result.txt")
+	require.NoError(t, err)
+	folder := t.TempDir()
+	write := func(name, content string) string {
+		path := filepath.Join(folder, name)
+		require.NoError(t, os.WriteFile(path, []byte(content), 0o644))
+		return path
+	}
+	const list = "Name,ID,HW (max 10)\nStudent A,0041901,\n"
+	class, namesake, filled := write("class.csv", list), write("Student A 0049999.txt", string(result)), filepath.Join(folder, "filled.csv")
+	fill := func(flags ...string) (content, summary string) {
+		var out strings.Builder
+		command := []string{"grade", "-challenge", homeworkFolder + "challenge.txt", "-class", class, "-fill", "HW", "-o", filled, namesake}
+		require.Equal(t, cli.StatusOK, program.Run(t.Context(), append(command, flags...), &out, &out), out.String())
+		saved, err := os.ReadFile(filled)
+		require.NoError(t, err)
+		return string(saved), out.String()
+	}
+	content, summary := fill()
+	require.Equal(t, list, content)
+	require.Contains(t, summary, "0049999.txt count for Student A (0041901)? It was matched only by the name")
+
+	_, answers, _ := strings.Cut(summary, "with -assign FILE:\n")
+	answers, _, _ = strings.Cut(answers, "\n\n")
+	content, summary = fill("-assign", write("answers.csv", answers))
+	require.Equal(t, strings.Replace(list, "0041901,", "0041901,10", 1), content)
+	require.NotContains(t, summary, "Questions")
 }
 
 func TestInParallelDoesEachIndexOnce(t *testing.T) {

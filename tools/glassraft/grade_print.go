@@ -65,12 +65,11 @@ func formatUnmatched(book *table.Gradebook) (text string) {
 	return text
 }
 
-func formatEncodings() string {
-	var lines []string
+func printEncodings(w io.Writer) {
+	fmt.Fprintln(w, "Common encodings:")
 	for _, e := range table.Encodings {
-		lines = append(lines, fmt.Sprintf("  %-13s %s", e.Name, e.Label))
+		fmt.Fprintf(w, "  %-13s %s\n", e.Name, e.Label)
 	}
-	return strings.Join(lines, "\n")
 }
 
 // howToDecide has the flags that answer a note.
@@ -93,7 +92,7 @@ func printGradeSummary(w io.Writer, t *table.Table, isCSV bool) {
 	if book := t.Gradebook; book != nil && isCSV {
 		for _, s := range book.Students {
 			if s.Note != "" {
-				fmt.Fprintf(w, "%s: %s\n", strings.TrimSuffix(s.Who+" ("+s.ID+")", " ()"), s.Note)
+				fmt.Fprintf(w, "%s: %s\n", s.Label(), s.Note)
 			}
 		}
 		fmt.Fprintln(w, formatUnmatched(book))
@@ -120,9 +119,20 @@ func printGradeSummary(w io.Writer, t *table.Table, isCSV bool) {
 		fmt.Fprintln(w, note.Text)
 	}
 	if book := t.Gradebook; book != nil {
-		fmt.Fprintf(w, "\n%s\n  %s\n", table.BeforeImport, strings.Join(book.Warnings, "\n  "))
-		printGradeColumns(w, book)
+		fmt.Fprint(w, formatQuestions(book), formatGradeColumns(book))
 	}
+}
+
+// formatQuestions lists the doubtful matches, and the lines for -assign that accept them.
+func formatQuestions(book *table.Gradebook) string {
+	if book.Answers == "" {
+		return ""
+	}
+	text := "\nQuestions. These students get no grade from the result unless you say so:\n"
+	for _, u := range book.Questions() {
+		text += "  " + book.Question(&u) + "\n"
+	}
+	return text + "Put the header and the lines that are right into a file, and run grade again with -assign FILE:\n" + strings.TrimPrefix(book.Answers, "\ufeff")
 }
 
 // countIdentical returns the number of results that are identical to another one.
@@ -135,23 +145,25 @@ func countIdentical(t *table.Table) (count int) {
 	return count
 }
 
-// printGradeColumns offers the columns that -fill can name: those with points, if there are any.
-func printGradeColumns(w io.Writer, book *table.Gradebook) {
+// formatGradeColumns offers the columns that -fill can name: those with points, if there are any.
+func formatGradeColumns(book *table.Gradebook) string {
 	columns := slices.DeleteFunc(slices.Clone(book.Columns), func(c table.Column) bool { return c.Points == "" })
 	if len(columns) == 0 {
 		columns = book.Columns
 	}
 	if book.Filled != nil || len(columns) == 0 {
-		return
+		return ""
 	}
-	fmt.Fprintln(w, "\nTo get your own file back with the scores in it, choose a column with -fill:")
+	text := "\nTo get your own file back with the scores in it, choose a column with -fill:\n"
 	for _, c := range columns {
-		fmt.Fprintf(w, "  %s\n", c)
+		text += fmt.Sprintf("  %s\n", c)
 	}
+	return text
 }
 
-// printChanges lists the cells that change in the teacher's own file.
+// printChanges prints the warnings about the teacher's own file, and lists the cells that change.
 func printChanges(w io.Writer, filled *table.Filled) {
+	fmt.Fprintf(w, "\n%s\n  %s\n", table.BeforeImport, strings.Join(filled.Warnings, "\n  "))
 	fmt.Fprintf(w, "\n%s\n%s.\n", strings.Join(filled.Plan, "\n"), filled.Summary())
 	var rows [][]string
 	for i := range filled.Changes {

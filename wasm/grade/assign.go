@@ -44,23 +44,40 @@ func ReadAssigned(f File, encoding string) (list []table.Assigned, err error) {
 
 // formatAssigned returns the file that ReadAssigned parses, or "" if there are no manual matches.
 func formatAssigned(book *table.Gradebook) string {
-	lines := [][]string{assignedHeadings}
+	var lines [][]string
 	for _, u := range book.Uploads {
-		if !u.IsAssigned {
-			continue
-		}
-		if len(u.Students) == 0 {
-			lines = append(lines, []string{asText(u.Key), "", ""})
-		}
-		for _, i := range u.Students {
-			s := book.Students[i]
-			lines = append(lines, []string{asText(u.Key), asID(s.Key), asText(s.Who)})
+		if u.IsAssigned {
+			lines = append(lines, assignedLines(book, u.Key, u.Students)...)
 		}
 	}
-	if len(lines) == 1 {
+	return formatAssignedLines(lines)
+}
+
+// formatAnswers is like formatAssigned, but for the matches that say yes to every question. A manual match replaces the
+// automatic one, so they include the students who are already credited.
+func formatAnswers(book *table.Gradebook) string {
+	var lines [][]string
+	for _, u := range book.Questions() {
+		lines = append(lines, assignedLines(book, u.Key, slices.Concat(u.Students, u.Likely))...)
+	}
+	return formatAssignedLines(lines)
+}
+
+func assignedLines(book *table.Gradebook, source string, students []int) (lines [][]string) {
+	if len(students) == 0 {
+		return [][]string{{asText(source), "", ""}}
+	}
+	for _, i := range students {
+		lines = append(lines, []string{asText(source), asID(book.Students[i].Key), asText(book.Students[i].Who)})
+	}
+	return lines
+}
+
+func formatAssignedLines(lines [][]string) string {
+	if len(lines) == 0 {
 		return ""
 	}
-	return formatCSV(lines)
+	return formatCSV(slices.Insert(lines, 0, assignedHeadings))
 }
 
 // resolveAssigned maps submission keys to the students that the teacher has chosen. It skips a source or a student that

@@ -16,13 +16,13 @@ type classList struct {
 	*columns // has one row for each student
 	source   string
 	students []student
+	personal []int        // the result of personalColumns
 	logins   []int        // columns whose cells look like logins, although the header doesn't say so
 	rowsOf   [][]sheetRow // each student's rows; a student may be listed more than once
 	headers  []sheetRow   // repeated header rows, which begin further sections
-	skipped  []string     // text from rows that were skipped as titles, but might be students
+	skipped  []sheetRow   // rows that were skipped as titles, but might be students
 
 	isCanvas    bool     // the list was exported from Canvas
-	isMoodle    bool     // the list was exported from Moodle
 	pointsRow   sheetRow // a row such as "Points Possible", if there is one
 	decimalSign string
 
@@ -74,7 +74,8 @@ func (r *reader) readClass(f File, names []string) (*classList, error) {
 	k.decimalSign = cmp.Or(findDecimalSign(k.sheet), original.usualDecimalSign())
 	students := say.Count(len(k.students), "{n} student", "{n} students")
 	r.note(table.AboutClass, false, say.Fill("The class list {file} has {students}: {columns}.", say.Verbatim(k.source), students, k.describe()))
-	for _, text := range k.skipped {
+	for _, row := range k.skipped {
+		text := strings.Join(row.filled(k.personal), " ")
 		r.note(table.AboutClass, false, say.Fill("The row “{name}” has no number, id or address, so it is not taken for a student.", quoted(text)))
 	}
 	return k, nil
@@ -126,8 +127,8 @@ func classColumns(rows sheet) *columns {
 		rows = splitListNumbers(rows)
 	}
 	c := readHeader(rows, at)
-	if isCanvasHeader(c.header) {
-		c.roles[slices.Index(c.header, "ID")] = roleID // even if the IDs are small
+	if id := canvasIDColumn(c.header); id >= 0 {
+		c.roles[id] = roleID // even if the IDs are small
 		return c
 	}
 	take := func(as role, matches func(string) bool) {
@@ -230,28 +231,19 @@ func isPartOfName(cell string) bool {
 	return !strings.Contains(cell, " ") && !isWholeName
 }
 
-// isCanvasHeader reports whether Canvas would import a file with this header.
-func isCanvasHeader(header []string) bool {
-	id, section := slices.Index(header, "ID"), slices.Index(header, "Section")
-	return id > 0 && id < section && section < columnsMax && (header[0] == "Student" || header[0] == "LastName")
-}
-
-// lms returns the name of the LMS that exported the list, or "".
-func (k *classList) lms() string {
-	switch {
-	case k.isCanvas:
-		return "Canvas"
-	case k.isMoodle:
-		return "Moodle"
+// canvasIDColumn returns the column of Canvas's own IDs, or -1 if a header isn't from Canvas. If the teacher has moved
+// the columns, those that begin with SIS still give it away.
+func canvasIDColumn(header []string) int {
+	index := func(heading string) int {
+		return slices.IndexFunc(header, func(cell string) bool { return strings.EqualFold(cell, heading) })
 	}
-	return ""
-}
-
-// keptColumns returns the columns that a gradebook copies from the class list.
-func (k *classList) keptColumns() []int {
-	return k.where(func(i int, r role) bool {
-		return r.identifies() || k.isCanvas && i <= slices.Index(k.header, "Section")
-	})
+	name, id := max(index("Student"), index("LastName")), index("ID")
+	isInOrder := name == 0 && id < index("Section")
+	hasSIS := name >= 0 && max(index("SIS User ID"), index("SIS Login ID")) >= 0
+	if id < columnsMax && (isInOrder || hasSIS) {
+		return id
+	}
+	return -1
 }
 
 // findClass looks for the class list among the submitted files, and returns it with the remaining submissions. It must

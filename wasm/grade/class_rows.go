@@ -10,15 +10,14 @@ import (
 
 // extractStudents fills in k.students, and reduces k.rows to one row per student. For names, see readClass.
 func (k *classList) extractStudents(names []string) {
-	k.isCanvas = isCanvasHeader(k.header)
-	k.isMoodle = !k.isCanvas && k.isMoodleExport()
-	if k.isMoodle && len(k.header) <= len(k.roles) {
+	k.isCanvas = canvasIDColumn(k.header) >= 0
+	if !k.isCanvas && k.isMoodleExport() && len(k.header) <= len(k.roles) {
 		k.roles[len(k.header)-1] = roleOther // Moodle's timestamps can be mistaken for IDs.
 	}
 	k.mergeSubheadings()
 	k.logins = slices.DeleteFunc(k.unknownWith(looksLikeLogin), k.hasRepeats)
-	personal := k.personalColumns()
-	rows, isLabel := k.rows, k.findLabels(personal, names)
+	k.personal = k.personalColumns()
+	rows, isLabel := k.rows, k.findLabels(names)
 	k.rows = nil
 	places, isShared := map[string]int{}, k.findSharedIDs(rows)
 	for i, row := range rows {
@@ -28,10 +27,10 @@ func (k *classList) extractStudents(names []string) {
 		}
 		first, isSeen := places[s.key()]
 		switch {
-		case k.isHeader(row, personal):
+		case k.isHeader(row):
 			k.headers = append(k.headers, row)
 		case isLabel[i] || s.isZero():
-			k.recordLabelRow(row, personal)
+			k.recordLabelRow(row)
 		case k.isCanvas && isSameName(s.name, "Test Student"):
 		case isSeen && s.key() != "" && !isShared[idsOf(s)]: // one student in two sections
 			k.rowsOf[first] = append(k.rowsOf[first], row)
@@ -78,19 +77,19 @@ func (k *classList) findSharedIDs(rows sheet) map[string]bool {
 }
 
 // isHeader reports whether a row repeats the header row, judging by the personal columns.
-func (k *classList) isHeader(row sheetRow, personal []int) bool {
-	return slices.ContainsFunc(row.filled(personal), func(cell string) bool {
-		return slices.ContainsFunc(personal, func(i int) bool { return strings.EqualFold(cell, k.heading(i)) })
+func (k *classList) isHeader(row sheetRow) bool {
+	return slices.ContainsFunc(row.filled(k.personal), func(cell string) bool {
+		return slices.ContainsFunc(k.personal, func(i int) bool { return strings.EqualFold(cell, k.heading(i)) })
 	})
 }
 
 // findLabels reports for each row whether it is a title, a total or the like, instead of a student. Such a row
 // typically has a known label, or lies above or below a section's students and fills only one of the personal columns.
 // A row whose name appears on a submission is normally kept as a student.
-func (k *classList) findLabels(personal []int, names []string) []bool {
+func (k *classList) findLabels(names []string) []bool {
 	var complete []int
 	for i, row := range k.rows {
-		if len(row.filled(personal)) > 1 {
+		if len(row.filled(k.personal)) > 1 {
 			complete = append(complete, i)
 		}
 	}
@@ -100,14 +99,14 @@ func (k *classList) findLabels(personal []int, names []string) []bool {
 		handedIn[sortedWords(name)] = true
 	}
 	for i, row := range k.rows {
-		cells := slices.DeleteFunc(row.filled(personal), func(cell string) bool { return isPlaceholder(cell) || len(words(cell)) == 0 })
+		cells := slices.DeleteFunc(row.filled(k.personal), func(cell string) bool { return isPlaceholder(cell) || len(words(cell)) == 0 })
 		hasHandedIn := slices.ContainsFunc(cells, func(cell string) bool { return handedIn[sortedWords(cell)] })
-		isLabel[i] = len(cells) == 0 || isSummary(cells) && !hasHandedIn
+		isLabel[i] = len(cells) == 0 || (isSummary(cells) || row.isTotal) && !hasHandedIn
 		if isLabel[i] || len(cells) != 1 {
 			continue
 		}
 		isID := looksLikeAddress(cells[0]) || looksLikeID(cells[0])
-		precedesHeader := i+1 < len(k.rows) && k.isHeader(k.rows[i+1], personal)
+		precedesHeader := i+1 < len(k.rows) && k.isHeader(k.rows[i+1])
 		isOutside := 2*len(complete) >= len(k.rows) && (i < complete[0] || i > complete[len(complete)-1] || precedesHeader)
 		isTitle := !isID && (isOutside || sectionTitle.MatchString(strings.Join(words(cells[0]), " ")))
 		lacksCanvasID := k.isCanvas && k.student(row).id() == ""
@@ -161,15 +160,15 @@ func (k *classList) personalColumns() []int {
 }
 
 // recordLabelRow records a row that is not a student.
-func (k *classList) recordLabelRow(row sheetRow, personal []int) {
+func (k *classList) recordLabelRow(row sheetRow) {
 	label := row.cell(slices.IndexFunc(row.cells, func(cell string) bool { return cell != "" }))
-	if labelOf(label) == labelPoints && k.pointsRow.cells == nil {
+	text := strings.Join(row.filled(k.personal), " ")
+	if (labelOf(label) == labelPoints || labelOf(text) == labelPoints) && k.pointsRow.cells == nil {
 		k.pointsRow = row
 	}
-	text := strings.Join(row.filled(personal), " ")
 	mayNameSomebody := strings.ContainsFunc(text, unicode.IsLetter) || looksLikeID(text)
-	if mayNameSomebody && labelOf(text) == labelNone {
-		k.skipped = append(k.skipped, text)
+	if mayNameSomebody && labelOf(text) == labelNone && !row.isTotal {
+		k.skipped = append(k.skipped, row)
 	}
 }
 

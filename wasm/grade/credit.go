@@ -1,17 +1,19 @@
 package grade
 
 import (
+	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"glassraft/core/say"
 )
 
-// credit returns a match that credits a submission to students, and adds any doubts. Doubts never change a grade.
+// credit returns a match that credits a submission to students, and adds any doubts.
 func (r *roster) credit(v evidence, students []int) match {
 	fitting := slices.DeleteFunc(slices.Clone(v.all), func(c clue) bool { return !overlap(c.students, students) })
 	first := fitting[0]
-	m := match{students: students, others: first.otherStudents, mainClue: first}
+	m := match{students: students, others: first.otherStudents, mainClue: first, isCertain: first.isGroup() || r.isOnRecord(v, students)}
 	for _, c := range v.all {
 		switch fits := overlap(c.students, students); {
 		case fits && c.origin == first.origin:
@@ -22,9 +24,10 @@ func (r *roster) credit(v evidence, students []int) match {
 		}
 	}
 	if first.isGroup() {
-		m.addDoubt(say.Fill("It counts for each member of “{group}”.", quoted(first.text)))
+		m.remarks = append(m.remarks, say.Fill("It counts for each member of “{group}”.", quoted(first.text)))
 	} else {
 		m.doubtMatchingClues(fitting)
+		m.doubtUnsafeText(v, fitting)
 	}
 	if !first.isGroup() && !v.hasRecordOf(students) {
 		r.doubtPath(&m, v)
@@ -32,6 +35,34 @@ func (r *roster) credit(v evidence, students []int) match {
 	r.doubtStatedNames(&m, v)
 	return m
 }
+
+// isOnRecord reports whether a listed email address or an LMS's uploader identifies the students beyond doubt. It is
+// stricter than hasRecordOf: an uploader needs a listed ID, or a name that is exactly the listed one.
+func (r *roster) isOnRecord(v evidence, students []int) bool {
+	isForeignID := v.student.isFromCanvas && !r.isCanvas // Canvas's own IDs can equal student IDs by chance.
+	hasListedID := !isForeignID && overlap(students, union(r.byID.find(idKeys(student{ids: v.student.ids})...), r.byNumber[v.student.number]))
+	return slices.ContainsFunc(v.external, func(c clue) bool {
+		isUploader := c.origin == originLMS && c.kind != kindName && (c.doubt == "" || hasListedID)
+		return (isUploader || c.hasMail) && c.conflict == "" && slices.Equal(c.students, students)
+	})
+}
+
+// doubtUnsafeText adds a doubt if the only clue is a login that was typed or capitalised as a name, since one student's
+// login can be another's nickname. It also doubts a name with characters that couldn't be decoded.
+func (m *match) doubtUnsafeText(v evidence, clues []clue) {
+	first := clues[0]
+	isLoneWord := !slices.ContainsFunc(clues, func(c clue) bool { return !c.mayBeWord })
+	if isLoneWord && (strings.EqualFold(first.text, v.typedName()) || capitalised.MatchString(first.text)) {
+		m.addDoubt(say.Fill("“{name}” is this student's login, but may be a classmate's nickname.", quoted(first.text)))
+	}
+	hasID := slices.ContainsFunc(clues, func(c clue) bool { return c.hasID || c.hasMail })
+	if !hasID && strings.ContainsRune(first.text+first.context, utf8.RuneError) {
+		m.addDoubt(say.Text("Part of its name can't be read."))
+		m.isCertain = false
+	}
+}
+
+var capitalised = regexp.MustCompile(`^\p{Lu}\p{Ll}+$`)
 
 // doubtMatchingClues adds a doubt if several students share the matched name, unless an ID with the same origin tells
 // them apart. It also adds the first clue's own doubt, unless another clue confirms the first.
@@ -113,8 +144,12 @@ func (r *roster) doubtStatedNames(m *match, v evidence) {
 func (m *match) addDisagreement(c clue) {
 	m.others = union(m.others, c.students)
 	if c.origin != originTypedName {
-		m.addDoubt(say.Fill("It also names “{name}”, which may be a partner.", quoted(c.text)))
+		m.addDoubt(describePartner(c))
 	}
+}
+
+func describePartner(c clue) string {
+	return say.Fill("It also names “{name}”, which may be a partner.", quoted(c.text))
 }
 
 func basisOf(c clue) basis {

@@ -10,7 +10,7 @@
 //
 // It can't know who wrote a result, so it credits whoever handed it in. With a class list, it looks for the listed
 // names, IDs and email addresses in a submission's path and row. Without one, it relies on what an LMS, a form or an
-// email says. A guess gets a note. If the clues have no student in common, the teacher must choose who is credited.
+// email says. Only a certain match earns a grade. For any other, the teacher must confirm or choose the student.
 //
 // # Terms
 //
@@ -28,7 +28,8 @@
 //	identifier  a listed email address, ID, login, full name or group name
 //	clue        an identifier found in a submission, or its sender or uploader, with the students that it matches
 //	stray       words in a path that aren't a clue but suggest another student, such as a surname alone
-//	doubt       a warning that a submission may belong to somebody else; it becomes a note in the gradebook
+//	doubt       a sign that a submission may belong to somebody else; it turns the match into a question
+//	question    a submission with a likely student, who is credited only if the teacher confirms it
 //
 // In the code, heading means one column's header, and header means the whole header row.
 //
@@ -42,6 +43,6 @@
 //   - The class list: class.go and class_rows.go parse it, and roster.go and roster_names.go index it.
 //   - Matching students: match.go is the entry point. clues.go, scan.go, sender.go and path_names.go collect clues and
 //     strays, weigh.go and conflict.go decide, and credit.go adds doubts. assign.go reads the teacher's manual matches.
-//   - The gradebook: gradebook.go and gradebook_notes.go build it, and gradebook_import.go writes it as CSV for an LMS.
-//   - Writing scores into the class list: fill.go, points.go and splice.go.
+//   - The gradebook: gradebook.go, gradebook_notes.go and team_mates.go build it, and gradebook_csv.go writes it.
+//   - Writing scores into the class list: fill.go, points.go, splice.go and formulas.go.
 package grade

@@ -2,8 +2,6 @@ package grade_test
 
 import (
 	"fmt"
-	"slices"
-	"strings"
 	"testing"
 
 	"glassraft/wasm/grade"
@@ -11,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestDoubtfulCreditGetsANote(t *testing.T) {
+func TestADoubtfulMatchIsAQuestion(t *testing.T) {
 	t.Parallel()
 	const (
 		ann   = "Name,Student ID,Email\nAnn Lee,0041901,ann.lee@uni.example\nSam Roe,1042,sroe3@uni.example\n"
@@ -23,24 +21,24 @@ func TestDoubtfulCreditGetsANote(t *testing.T) {
 		want  string
 	}{
 		"a whole id":              {ann, []string{"0041901-Ann Lee.txt", "sroe3@uni.example.txt"}, "yy"},
-		"a longer name, twice":    {ann, []string{"Mary Ann Lee/Mary Ann Lee.txt"}, "Y-"},
+		"a longer name, twice":    {ann, []string{"Mary Ann Lee/Mary Ann Lee.txt"}, "Q-"},
 		"a login far outside":     {"Name,Login\nA B,abe\nC D,new\n", []string{"hw4-abe/new/hw.txt"}, "NN"},
 		"a login in every path":   {"Name,Login\nA B,ab1\nC D,cd1\nE F,new\n", []string{"new uploads/ab1.txt", "new uploads/cd1.txt"}, "yy-"},
-		"a login that is a name":  {"Name,Login\nCarl Hen,chen\nLi Chen,lchen\n", []string{"chen.txt"}, "YN"},
-		"another id":              {ann, []string{"0052210-Ann Lee.txt"}, "Y-"},
+		"a login that is a name":  {"Name,Login\nCarl Hen,chen\nLi Chen,lchen\n", []string{"chen.txt"}, "QN"},
+		"another id":              {ann, []string{"0052210-Ann Lee.txt"}, "Q-"},
 		"a classmate's id":        {ann, []string{"0041901_Samuel Roe.txt"}, "NN"},
 		"that id as a folder":     {ann, []string{"0041901/SamuelRoe.txt"}, "NN"},
 		"an id and a title":       {ann, []string{"0041901_sample run.txt"}, "y-"},
-		"another login":           {ann, []string{"Roe, Sam(sroe8)/a"}, "-Y"},
-		"a longer login":          {ann, []string{"ann.lee.2/a"}, "Y-"},
-		"another domain":          {ann, []string{"sroe3@other.example/a"}, "-Y"},
-		"one name, two logins":    {"Name\nAnn Lee\nSam Roe\n", []string{"Ann Lee (al)/a", "Ann Lee (annl)/a", "Sam Roe/a"}, "Yy"},
+		"another login":           {ann, []string{"Roe, Sam(sroe8)/a"}, "-Q"},
+		"a longer login":          {ann, []string{"ann.lee.2/a"}, "Q-"},
+		"another domain":          {ann, []string{"sroe3@other.example/a"}, "-Q"},
+		"one name, two logins":    {"Name\nAnn Lee\nSam Roe\n", []string{"Ann Lee (al)/a", "Ann Lee (annl)/a", "Sam Roe/a"}, "Qy"},
 		"a short id in a folder":  {ann, []string{"1042/ann.lee.txt"}, "NN"},
 		"a short id in the file":  {ann, []string{"1042_ann.lee.txt"}, "NN"},
 		"a tutor and a short id":  {ann, []string{"ann.lee/1042_hw.txt"}, "NN"},
-		"a number by chance":      {ann, []string{"ann.lee/room 1042.txt"}, "YN"},
-		"an unlike login":         {ann, []string{"Sam Roe (samr)/a"}, "-Y"},
-		"the number of a course":  {chens, []string{"Wei Chen CS 101/a"}, "YN"},
+		"a number by chance":      {ann, []string{"ann.lee/room 1042.txt"}, "QN"},
+		"an unlike login":         {ann, []string{"Sam Roe (samr)/a"}, "-Q"},
+		"the number of a course":  {chens, []string{"Wei Chen CS 101/a"}, "QN"},
 		"rounded ids":             {"Name,Student ID\nAnn Lee,2.02302E+11\nAnn Lee,2.02302E+11\n", []string{"Ann Lee/a"}, "NN"},
 		"grades are not teams":    {"Name,Login,HW\nA B,abe,4\nC D,cde,4\nE F,efg,5\n", []string{"efg/hw4.txt"}, "--y"},
 		"ids are not times":       {"Name,Student ID\nA B,2023010001\nC D,2023010002\n", []string{"2023010002.txt"}, "-y"},
@@ -61,7 +59,7 @@ func TestDoubtfulCreditGetsANote(t *testing.T) {
 		require.Contains(t, book.Students[1].Note, "the class list doesn't have", path)
 	}
 	signedByLogin := solvedBy(t, "Sam Roe_7_assignsubmission_file/a", "zodeg")
-	require.Equal(t, "N--Y-", marks(bookOf(t, seminar, signedByLogin...)))
+	require.Equal(t, "N-QY-", marks(bookOf(t, seminar, signedByLogin...)))
 }
 
 func TestNoUncertainCellIsFilled(t *testing.T) {
@@ -106,33 +104,4 @@ func TestATableThatEndsInsideATagIsRefused(t *testing.T) {
 	const class = `<table><tr><th>Name<th>Exam<tr><td>Ann Lee<td class="a>81<tr><td>Sam Roe<td>64</table>`
 	_, err := grade.Grade(grade.Input{Class: files("class.html", class)})
 	require.ErrorContains(t, err, "is never closed")
-}
-
-func TestAStudentWithoutAResultGetsANoteIfOneNamesTheirTeam(t *testing.T) {
-	t.Parallel()
-	const teams = "Name,Team\nAnn Lee,Red\nLi Chen,Red\nMia Cole,Blue\nDana Rew,Blue\nSam Roe,Green\nKim Oak,Green\n"
-	book := bookOf(t, teams, slices.Concat(solvedBy(t, "Red.txt", "Ann Lee"), solvedBy(t, "Red-again.txt", "Li Chen"), solvedBy(t, "Blue.txt", "Mia Cole"))...)
-	require.Equal(t, "yyyN--", marks(book))
-	require.Contains(t, book.Students[3].Note, "Blue.txt names this student's group, “Blue”")
-
-	for path, row := range map[string]struct{ heading, own, other, want string }{
-		"Group 1.txt": {"Project Group", "1", "2", "N"}, "team01.txt": {"Team Number", "1", "2", "N"}, "Red.txt": {"Team", "Team Red", "Team Blue", "N"},
-		"teamred.txt": {"Team", "Red", "Blue", "N"}, "红队作业.txt": {"Team", "红队", "蓝队", "N"}, "hw 1.txt": {"Team Number", "1", "2", "-"},
-	} {
-		class := fmt.Sprintf("Name,%s\nAnn Lee,%s\nLi Chen,%[2]s\nMia Cole,%s\nDana Rew,%[3]s\n", row.heading, row.own, row.other)
-		require.Equal(t, "y"+row.want+"--", marks(bookOf(t, class, solvedBy(t, path, "Ann Lee")...)), path)
-	}
-
-	large := teams
-	for _, letter := range "abcdefghijk" {
-		large += fmt.Sprintf("Bo Diaz%c,Green\n", letter)
-	}
-	require.Equal(t, "----yN"+strings.Repeat("N", 11), marks(bookOf(t, large, solvedBy(t, "team green.txt", "Sam Roe")...)))
-}
-
-func TestANicknameThatIsAClassmatesLoginGetsANote(t *testing.T) {
-	t.Parallel()
-	book := bookOf(t, "Name,Login\nSam Tan,stan\nStanley Okafor,sokafor\nAnn Lee,alee\n",
-		slices.Concat(solvedBy(t, "homework-stan.txt", "Stan"), solvedBy(t, "homework-ann-lee.txt", "Ann Lee"))...)
-	require.True(t, book.Students[0].NeedsLook)
 }

@@ -154,7 +154,7 @@ type edit struct {
 // fill returns a copy of the class list with the scores filled in. It adds a note to a student's row in book if an
 // existing grade is replaced or kept instead of the score, or if their cell can't be filled safely.
 func (g *gradebook) fill(book *table.Gradebook) *table.Filled {
-	k, filled := g.roster, &table.Filled{}
+	k, filled := g.roster, &table.Filled{Warnings: append([]string{exportAgain}, g.warnOfExcessPoints()...)}
 	var columns []int
 	for _, a := range g.assignments {
 		if a.column >= 0 {
@@ -170,7 +170,7 @@ func (g *gradebook) fill(book *table.Gradebook) *table.Filled {
 		for _, column := range columns {
 			for _, row := range rows {
 				old := clean(row.cell(column), nameLengthMax)
-				text, remark := k.replacement(old, g.sum(s, column))
+				text, remark := k.replacement(old, g.sum(i, s.Scores, column))
 				switch {
 				case row.width > k.width: // An unquoted separator in a name may have shifted the cells.
 					text, remark = "", say.Fill("Row {row} has more cells than the header, so it stays as it is.", row.number)
@@ -189,21 +189,47 @@ func (g *gradebook) fill(book *table.Gradebook) *table.Filled {
 			}
 		}
 	}
-	if err := k.rewrite(filled, edits); err != nil {
+	if err := k.rewrite(filled, columns, edits); err != nil {
 		return &table.Filled{Problem: err.Error()}
 	}
 	return filled
 }
 
-// sum returns a student's points in a column, or -1 if they have no score for any of its challenges.
-func (g *gradebook) sum(s *table.Student, column int) float64 {
+// sum returns a student's points in a column. It returns -1 if they have no score for any of its challenges, or if one
+// of those scores is undecided.
+func (g *gradebook) sum(student int, scores []string, column int) float64 {
 	sum := -1.0
 	for i, a := range g.assignments {
-		if points, is := parseNumber(s.Scores[i], "."); is && a.column == column {
+		switch points, hasScore := parseNumber(scores[i], "."); {
+		case a.column != column:
+		case hasScore:
 			sum = max(sum, 0) + points
+		case g.isUndecided(student, a):
+			return -1
 		}
 	}
 	return sum
+}
+
+// exportAgain is the one risk of an import that filling in can't remove.
+const exportAgain say.Text = "If you have changed a grade since you exported the class list, export it again. Otherwise the import undoes your change."
+
+// warnOfExcessPoints returns a warning for each column that is worth less than the points that the teacher gives.
+func (g *gradebook) warnOfExcessPoints() (warnings []string) {
+	sums := map[int]float64{}
+	for _, a := range g.assignments {
+		if a.column < 0 {
+			continue
+		}
+		stated, isStated := g.roster.statedPoints(a.column)
+		fitted := sums[a.column] <= stated
+		sums[a.column] += a.points
+		if isStated && fitted && sums[a.column] > stated {
+			heading := say.Verbatim(g.roster.label(a.column))
+			warnings = append(warnings, say.Fill("You give more than the {points} that “{column}” is worth.", formatPoints(stated), heading))
+		}
+	}
+	return warnings
 }
 
 // placeholders are what LMSs write into a cell that has no grade yet.

@@ -59,7 +59,7 @@ func TestOnlyTheGradeChangesInTheTeachersFile(t *testing.T) {
 	book := filledIn(t, strings.Replace(canvas, "$", "7.00", 1), "D", "11")
 	require.Equal(t, []table.Change{{Cell: "D5", Who: "Roe, Sam", ID: "103", Column: "HW 4 (884)", Old: "7.00", New: "11"}}, book.Filled.Changes)
 	require.Equal(t, "Handed in nothing. The grade EX stays.", book.Students[0].Note)
-	require.Contains(t, book.Warnings[1], "more than the 10")
+	require.Contains(t, book.Filled.Warnings[1], "more than the 10")
 }
 
 func TestNeitherAColumnNorItsPointsAreGuessed(t *testing.T) {
@@ -81,19 +81,6 @@ func TestNeitherAColumnNorItsPointsAreGuessed(t *testing.T) {
 	}
 	for _, column := range bookOf(t, class, solvedBy(t, "a", "Sam Roe")...).Columns {
 		require.Equal(t, column.Letter+"3", filledIn(t, class, column.Name, "1").Filled.Changes[0].Cell, "each choice in the menu is clear")
-	}
-}
-
-func TestTheGradebookForCanvasGuessesNeitherColumnNorPoints(t *testing.T) {
-	t.Parallel()
-	for name, row := range map[string]struct{ class, csv, warning string }{
-		"a row of averages": {canvasClass + "Average,,,,,4,7.00,80\n", "sroe,002,2.5,", "export it again"},
-		"two of one title":  {strings.Replace(canvasClass, "Essay", "Homework: a quiet election", 1), "election (new),", "Which is meant: F"},
-		"no points":         {strings.Replace(canvasClass, "2.50", "0.00", 1), "Points Possible,,,,,0,", "is worth 0 points"},
-	} {
-		book := bookOf(t, row.class, solvedBy(t, "a", "Sam Roe")...)
-		require.Contains(t, book.CSV, row.csv, name)
-		require.Contains(t, book.Warnings[0], row.warning, name)
 	}
 }
 
@@ -124,7 +111,7 @@ func TestAWorkbookComesBackAsCSVWithoutFormulas(t *testing.T) {
 	sheet := row(1, "Raft") + row(3, "Name", "Student ID", "HW") + row(4, "Sam Roe", "007") + row(5, "=A1", "008", "-")
 	book := filledIn(t, zipOf(t, "xl/workbook.xml", "", "xl/worksheets/sheet1.xml", sheet), "HW", "5")
 	require.Equal(t, "\ufeffRaft,,\n,,\nName,Student ID,HW\nSam Roe,007,5\n'=A1,008,-\n", string(book.Filled.Content))
-	require.Contains(t, book.Warnings[1], "comes back as CSV")
+	require.Contains(t, book.Filled.Warnings[1], "comes back as CSV")
 }
 
 // returnedAs returns a value after it has come back from a workbook in which it has a format, or the number of a built-in one.
@@ -198,19 +185,6 @@ func FuzzNumberFormat(f *testing.F) {
 		require.NotEmpty(t, shown)
 		require.NotEqual(t, "=", shown[:1])
 	})
-}
-
-func TestAWarningNamesTheColumnsWithFormulas(t *testing.T) {
-	t.Parallel()
-	const (
-		xlsx = `<row><c t="str"><v>Name</v></c><c t="str"><v>HW</v></c><c t="str"><v>Sum</v></c></row>` +
-			`<row><c t="str"><v>Sam Roe</v></c><c r="C2"><f t="shared" si="0"/><v>0</v></c></row>`
-		ods = `<office:spreadsheet><table:table ><table-row><table-cell>Name<table-cell>HW<table-cell>Sum` +
-			`<table-row><table-cell>Sam Roe<table-cell/><table-cell table:formula="of:=[.B2]">0`
-	)
-	for _, class := range []string{zipOf(t, "xl/workbook.xml", "", "xl/worksheets/sheet1.xml", xlsx), zipOf(t, "mimetype", "", "content.xml", ods)} {
-		require.Contains(t, fmt.Sprint(filledIn(t, class, "HW", "5").Warnings), "The formulas in C “Sum” keep their old values.")
-	}
 }
 
 // The file is written from its cells twice: before grading, and with the listed changes. The second must be the output, byte for byte.

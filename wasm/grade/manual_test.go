@@ -11,12 +11,12 @@ import (
 
 // moreMatchingExamples holds cases that the manual omits, in its table's format: file or sender, typed name, and who is credited.
 const moreMatchingExamples = "| `hw4.txt` | Ann Lee | Ann Lee |\n" +
-	"| `Ann Lee final.txt` | | Ann Lee, with a note |\n" +
+	"| `Ann Lee final.txt` | | a question: Ann Lee? |\n" +
 	"| `Rob_Hale_hw4.txt` | Ann Lee | you choose |\n" +
 	"| `rhale_hw4.txt` | Robert Hale | Robert Hale |\n" +
-	"| `rhale_hw4.txt` | | Robert Hale, with a note |\n" +
+	"| `rhale_hw4.txt` | | a question: Robert Hale? |\n" +
 	"| `chen_hw4.txt` | | you choose |\n" +
-	"| `chen.txt` | | Carl Hen, with a note |\n" +
+	"| `chen.txt` | | a question: Carl Hen? |\n" +
 	"| `msoto@uni.example` | Maria Garcia | you choose |\n"
 
 func TestTheManualsExamplesSayWhoGetsAResult(t *testing.T) {
@@ -39,9 +39,14 @@ func TestTheManualsExamplesSayWhoGetsAResult(t *testing.T) {
 				got = name
 			case 'Y':
 				got = name + ", with a note"
+			case 'Q':
+				got = "a question: " + name + "?"
 			}
 		}
-		want, _, _ := strings.Cut(row[3], ":")
+		want := row[3]
+		if strings.HasPrefix(want, "you choose:") {
+			want = "you choose"
+		}
 		require.Equal(t, want, got, row[0])
 	}
 }

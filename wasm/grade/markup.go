@@ -149,6 +149,7 @@ func htmlSheets(markup string) ([]sheet, error) {
 // markupRows returns the rows of a table in HTML or OpenDocument. It returns none if a link is outside of them.
 func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 	var b sheetBuilder
+	var formulas []formula
 	var cellStart tag
 	var cell, outside strings.Builder
 	spannedUntil := map[int]int{} // for each column, the last row that a cell from above covers
@@ -170,8 +171,9 @@ func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 				nextColumn++
 			}
 			column, nextColumn = nextColumn, nextColumn+t.number("number-columns-repeated", t.number("colspan", 1))
-			if t.attribute("formula") != "" {
-				b.markFormula(row, column)
+			if text := t.attribute("formula"); text != "" {
+				rows, columns := t.number("number-matrix-rows-spanned", nextRow-row), t.number("number-matrix-columns-spanned", nextColumn-column)
+				formulas = append(formulas, formula{text, row, column, rows, columns})
 			}
 			for i := column; i < min(nextColumn, columnsMax); i++ {
 				spannedUntil[i] = row + t.number("rowspan", 1) - 1
@@ -186,6 +188,7 @@ func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 	if row > 0 && cellStart.offset < len(markup) { // Unclosed markup swallowed the row tag that we appended.
 		return nil, say.Error("a tag, a quotation mark or a comment in it is never closed")
 	}
+	b.markFormulas(formulas)
 	if b.cells > cellsMax {
 		return nil, tooManyCellsError()
 	}

@@ -15,7 +15,8 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// seminar has two namesakes, a login that ends with another, and two teams.
+// seminar has two namesakes, a login that ends with another, and two teams. So a student's result also
+// raises a question about their team-mate.
 const seminar = "Last name,First name,Username,Student ID,Team\n" +
 	"Ødegård,Zoë,zodeg,0041872,Team Blue\nChen,Wei,wchen3,0041901,Team Blue\nChen,Wei,wchen8,0052210,Team Red\n" +
 	"Roe,Sam,sam_roe,0060013,Team Red\nRoe,Jane,roe,0088120,\n"
@@ -29,13 +30,17 @@ func solvedBy(t testing.TB, pairs ...string) []string {
 	return pairs
 }
 
-// marks returns a letter for each student: y for a solution, n for none, and - for "Handed in nothing". A capital letter or ? has a note.
+// marks returns a letter for each student: y for a solution, n for none, and - for "Handed in nothing". A capital letter
+// or ? has a note. Q is a student without a solution whom a question is about.
 func marks(book *table.Gradebook) (text string) {
-	for _, s := range book.Students {
+	for i, s := range book.Students {
 		plain, noted := "n", "N"
-		if s.Total != "0" {
+		switch {
+		case s.Total != "0":
 			plain, noted = "y", "Y"
-		} else if s.HasNothing {
+		case slices.Contains(asked(book), i):
+			plain, noted = "q", "Q"
+		case s.HasNothing:
 			plain, noted = "-", "?"
 		}
 		if s.NeedsLook {
@@ -44,6 +49,14 @@ func marks(book *table.Gradebook) (text string) {
 		text += plain
 	}
 	return text
+}
+
+// asked returns the likely students of all questions.
+func asked(book *table.Gradebook) (students []int) {
+	for _, u := range book.Questions() {
+		students = append(students, u.Likely...)
+	}
+	return students
 }
 
 func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
@@ -55,30 +68,30 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 		want, note     string
 	}{
 		"a login in brackets":   {uploads: []string{"Chen, Wei(wchen8)/a/hw.txt", "Wei Chen", "Roe, Sam(sam_roe)/a/hw.txt", ""}, want: "--yy-"},
-		"an id in front":        {uploads: []string{"0041901_hw.txt", "", "60013-hw.txt", ""}, want: "-y-y-"},
-		"a name without spaces": {uploads: []string{"ZoeOdegard4.txt", zoe, "SamRoe.txt", ""}, want: "y--Y-", note: "similar name “SamRoe”"},
-		"part of a login":       {uploads: []string{"wchen33.txt", "", "zodeg.txt", ""}, want: "yNNNN", note: "unclear who handed in all.zip/wchen33.txt"},
-		"a friend's result":     {uploads: []string{"Roe_Jane_roe_51/hw.txt", zoe, "wchen3/hw.txt", ""}, want: "Ny--N", note: "so choose whose it is"},
+		"an id in front":        {uploads: []string{"0041901_hw.txt", "", "60013-hw.txt", ""}, want: "QyQy-"},
+		"a name without spaces": {uploads: []string{"ZoeOdegard4.txt", zoe, "SamRoe.txt", ""}, want: "yQQQ-", note: "similar name “SamRoe”"},
+		"part of a login":       {uploads: []string{"wchen33.txt", "", "zodeg.txt", ""}, want: "yQNNN", note: "unclear who handed in all.zip/wchen33.txt"},
+		"a friend's result":     {uploads: []string{"Roe_Jane_roe_51/hw.txt", zoe, "wchen3/hw.txt", ""}, want: "Qy--N", note: "so choose whose it is"},
 		"a friend's file":       {uploads: []string{"wchen3/zodeg.txt", "", "roe/hw.txt", ""}, want: "NN--y", note: "both “wchen3” and “zodeg”"},
 		"a platform's record":   {uploads: []string{"HW_roe" + attempt, zoe}, want: "N---Y", note: "but counts for Jane Roe"},
-		"Sakai's record":        {uploads: []string{"HW/Chen, Wei(wchen3)/Submission attachment(s)/a", zoe}, want: "NY---"},
-		"ILIAS's record":        {uploads: []string{"HW/Abgaben/Chen_Wei_wchen3_51012/a", zoe}, want: "NY---"},
+		"Sakai's record":        {uploads: []string{"HW/Chen, Wei(wchen3)/Submission attachment(s)/a", zoe}, want: "QY---"},
+		"ILIAS's record":        {uploads: []string{"HW/Abgaben/Chen_Wei_wchen3_51012/a", zoe}, want: "QY---"},
 		"only like a record":    {uploads: []string{"HW/Abgaben/Chen_Wei_zodeg_4/a", zoe}, want: "NNN--"},
-		"another's team":        {uploads: []string{"Team Red_zodeg.txt", zoe, "roe.txt", ""}, want: "N-NNy"},
-		"two teams":             {uploads: []string{"Team Red/Team Blue.txt", "", "roe.txt", ""}, want: "NNNNy"},
+		"another's team":        {uploads: []string{"Team Red_zodeg.txt", zoe, "roe.txt", ""}, want: "N-QQy"},
+		"two teams":             {uploads: []string{"Team Red/Team Blue.txt", "", "roe.txt", ""}, want: "QQQQy"},
 		"an id with a decimal":  {class: "Name,ID\nKim Lee,100041.0\nSam Roe,100410.0\n", uploads: []string{"100041.txt", ""}, want: "y-"},
-		"one name twice":        {uploads: []string{"anon_k3_1.txt", zoe, "anon_q8_2.txt", zoe}, want: "YNNNN", note: "2 uploads count for this student"},
+		"one name twice":        {uploads: []string{"anon_k3_1.txt", zoe, "anon_q8_2.txt", zoe}, want: "QQNNN", note: "2 uploads seem to be this student's"},
 		"a namesake":            {uploads: []string{"Wei Chen_12_assignsubmission_file/a.txt", "Wei Chen"}, want: "-NN--", note: "may be this student's"},
-		"a namesake's own word": {uploads: []string{"Wei Chen/wchen8.txt", "Wei Chen"}, want: "-NY--", note: "only “wchen8” tells them apart"},
-		"an unlisted namesake":  {uploads: []string{"Sam Roe(sroe2)/a", "", "zodeg/a", "", "wchen3/a", ""}, want: "yy-Y-", note: "only by the name"},
-		"a stranger's upload":   {uploads: []string{"Max Muster(mm)/a", zoe, "wchen3/a", ""}, want: "Yy---", note: "only by the name “Zoë Ødegård” in the result"},
+		"a namesake's own word": {uploads: []string{"Wei Chen/wchen8.txt", "Wei Chen"}, want: "-NQQ-", note: "only “wchen8” tells them apart"},
+		"an unlisted namesake":  {uploads: []string{"Sam Roe(sroe2)/a", "", "zodeg/a", "", "wchen3/a", ""}, want: "yyQQ-", note: "only by the name"},
+		"a stranger's upload":   {uploads: []string{"Max Muster(mm)/a", zoe, "wchen3/a", ""}, want: "Qy---", note: "only by the name “Zoë Ødegård” in the result"},
 		"a teacher's folder":    {uploads: []string{"roe/zodeg.txt", "", "roe/wchen3.txt", ""}, want: "yy---"},
 		"the only uploader":     {uploads: []string{"roe/a.txt", zoe, "roe/b.txt", zoe}, want: "N---N"},
 		"an assignment's id":    {uploads: []string{"zodeg/88120.txt", "", "wchen3-88120.txt", ""}, want: "yy---"},
-		"an id in two roles":    {uploads: []string{"0041872_0088120.txt", "", "0088120_0041901.txt", ""}, want: "YN--Y"},
-		"a login with a bar":    {uploads: []string{"HW3_sam_roe" + attempt, ""}, want: "---y-"},
-		"a late upload":         {uploads: []string{"roesam_LATE_11_5001_a.txt", "Sam Roe"}, want: "---Y-", note: "marked as late"},
-		"a late anonymous one":  {uploads: []string{"LATE_anon_k2M9q_20849024_hw.txt", "Sam Roe"}, want: "---Y-", note: "marked as late"},
+		"an id in two roles":    {uploads: []string{"0041872_0088120.txt", "", "0088120_0041901.txt", ""}, want: "QQ--Q"},
+		"a login with a bar":    {uploads: []string{"HW3_sam_roe" + attempt, ""}, want: "--Qy-"},
+		"a late upload":         {uploads: []string{"roesam_LATE_11_5001_a.txt", "Sam Roe"}, want: "--QY-", note: "marked as late"},
+		"a late anonymous one":  {uploads: []string{"LATE_anon_k2M9q_20849024_hw.txt", "Sam Roe"}, want: "--QY-", note: "marked as late"},
 		"a name with a modifier letter": {
 			class:   "Student,ID,SIS User ID,SIS Login ID,Section\nジョーンズ メアリー,51013,,,A\n山田 花子,51014,,,A\n",
 			uploads: []string{"ジョーンズメアリー_LATE_51013_20849025_hw.txt", "山田 花子"}, want: "YN",
@@ -89,10 +102,10 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 		},
 		"a team":               {uploads: []string{"Team Blue_305_assignsubmission_file/a.txt", zoe}, want: "YY---", note: "each member of “Team Blue”"},
 		"a team in any folder": {uploads: []string{"teamred 41872/a.txt", "", "roe/a.txt", ""}, want: "--YYy"},
-		"a team's folder":      {uploads: []string{"Team Blue/a.txt", zoe, "Team Blue/wchen3.txt", "", "Team Red/b.txt", "Sam Roe"}, want: "YyNY-"},
+		"a team's folder":      {uploads: []string{"Team Blue/a.txt", zoe, "Team Blue/wchen3.txt", "", "Team Red/b.txt", "Sam Roe"}, want: "QyQQ-"},
 		"an archive like an attempt": {
 			archive: "gradebook_CS451-F26_Raft_2026-10-12-09-30-05.zip",
-			uploads: []string{"HW_zodeg" + attempt, "", "HW_wchen8" + attempt, ""}, want: "y-y--",
+			uploads: []string{"HW_zodeg" + attempt, "", "HW_wchen8" + attempt, ""}, want: "yQyQ-",
 		},
 		"an archive like an upload": {
 			class: canvasClass, archive: "cs_425_001_hw3.zip",
@@ -139,7 +152,7 @@ func TestARowThatNamesTwoStudentsGivesBothANote(t *testing.T) {
 	t.Parallel()
 	const class = "Name,Login,Email\nAnn Lee,alee,alee@x.org\nSam Roe,sroe,sroe@x.org\nJane Fox,lee,fox@x.org\n"
 	for name, row := range map[string]struct{ header, cells, want string }{
-		"two columns of names":     {"Student 1,Student 2", "Ann Lee,Sam Roe", "YN-"},
+		"two columns of names":     {"Student 1,Student 2", "Ann Lee,Sam Roe", "QN-"},
 		"a partner's login":        {"Name,Partner", "Ann Lee,sroe", "YN-"},
 		"a nickname":               {"Name,Thanks to", "Annie,Sam Roe", "NNN"},
 		"only unknown headings":    {"Vinur,Nafn", "Sam Roe,Annie", "NNN"},
@@ -168,7 +181,7 @@ func TestEachMemberInThePlatformsMetadataGetsTheResult(t *testing.T) {
 func TestAPlatformsOwnFileGetsNoNote(t *testing.T) {
 	t.Parallel()
 	book := bookOf(t, seminar, "zodeg/hw.txt", resultOf(homework(t), "", "campaign 2"), "zodeg/timestamp.txt", "20261005151410000")
-	require.Equal(t, "n----", marks(book))
+	require.Equal(t, "nQ---", marks(book))
 	require.Empty(t, book.Unmatched)
 }
 
@@ -232,9 +245,9 @@ func TestAFailureThatMayBeTheLastAttemptGetsANote(t *testing.T) {
 	form := func(first, second string) string {
 		return "Username,Link\nzodeg," + linkTo(t, first) + "\nzodeg," + linkTo(t, second)
 	}
-	require.Equal(t, "Y----", marks(bookOf(t, seminar, "zodeg/9/hw.txt", solved, "zodeg/10/hw.txt", failed)))
-	require.Equal(t, "Y----", marks(bookOf(t, seminar, "form.csv", form(solved, failed))))
-	require.Equal(t, "y----", marks(bookOf(t, seminar, "form.csv", form(failed, solved))))
+	require.Equal(t, "YQ---", marks(bookOf(t, seminar, "zodeg/9/hw.txt", solved, "zodeg/10/hw.txt", failed)))
+	require.Equal(t, "YQ---", marks(bookOf(t, seminar, "form.csv", form(solved, failed))))
+	require.Equal(t, "yQ---", marks(bookOf(t, seminar, "form.csv", form(failed, solved))))
 }
 
 func bookWith(t testing.TB, settings table.Settings, class string, pairs ...string) (*table.Gradebook, []table.Note) {
@@ -266,7 +279,7 @@ func TestTheTeacherGivesResultsToStudents(t *testing.T) {
 		"must fit one student, and fits 2": {Source: "zodeg.txt", Students: []string{"Wei Chen"}},
 	} {
 		book, notes := bookWith(t, table.Settings{Assigned: []table.Assigned{assigned}}, seminar, uploads...)
-		require.Equal(t, "yNNNN", marks(book))
+		require.Equal(t, "yQNNN", marks(book))
 		require.Contains(t, fmt.Sprint(notes), want)
 	}
 }

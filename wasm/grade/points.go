@@ -46,12 +46,6 @@ func parseNumber(text, decimalSign string) (float64, bool) {
 	return value, true
 }
 
-// points returns the value of a cell of the class list, or 0 if it is not a number.
-func (k *classList) points(cell string) float64 {
-	value, _ := parseNumber(cell, k.decimalSign)
-	return value
-}
-
 func formatPoints(points float64) string { return strconv.FormatFloat(points, 'f', -1, 32) }
 
 // findDecimalSign returns the decimal sign that most of a sheet's numbers use, or "".

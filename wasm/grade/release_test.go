@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/grade"
+	"glassraft/wasm/grade/table"
 	"glassraft/web"
 )
 
@@ -64,28 +65,29 @@ func fileOfRelease4(t *testing.T, name string) string {
 	return string(content)
 }
 
-func TestGradebooksOfRelease4AreWrittenAgain(t *testing.T) {
+func TestTheGradebookOfRelease4IsWrittenAgain(t *testing.T) {
 	t.Parallel()
-	for class, results := range map[string]string{"list": "form.csv", "moodle": "form.csv", "canvas": "submissions.zip"} {
+	bookFor := func(class, results string) *table.Gradebook {
 		got, err := grade.Grade(grade.Input{
 			Challenges: files("challenge.txt", fileOfRelease4(t, "challenge.txt")),
-			Class:      files("class.csv", fileOfRelease4(t, class+".csv")),
+			Class:      files(class, fileOfRelease4(t, class)),
 			Results:    files(results, fileOfRelease4(t, results)),
 		})
 		require.NoError(t, err)
-		want := fileOfRelease4(t, class+"-gradebook.csv")
-		if class == "moodle" { // These two rows have an empty score, which erases a grade. See docs/grading.md.
-			want = strings.NewReplacer(
-				"Wei,Chen,0052210,wchen8@uni.example,,0,Handed in nothing.\n", "",
-				"Oleh,Bondar,0090004,obondar@uni.example,,0,Handed in nothing.\n", "",
-			).Replace(want)
-		}
-		// Row 6 of the form names two students, so it waits for the teacher. See docs/upgrading.md.
-		const note = `"form.csv, row 6 may be this student's. It names both “Réka Kovács <rkovacs@uni.example>” and “Zoë Ødegård”, so choose whose it is."`
-		want = strings.NewReplacer(
-			"zodeg@uni.example,1,1,", "zodeg@uni.example,1,1,"+note,
-			"rkovacs@uni.example,1,1,Homework 4: The minority's entry: The result names “Zoë Ødegård”.", "rkovacs@uni.example,,0,"+note,
-		).Replace(want)
-		require.Equal(t, want, got.Gradebook.CSV, class)
+		return got.Gradebook
 	}
+	// Row 6 of the form names two students, so it waits for the teacher. See docs/upgrading.md.
+	const note = `"form.csv, row 6 may be this student's. It names both “Réka Kovács <rkovacs@uni.example>” and “Zoë Ødegård”, so choose whose it is."`
+	want := strings.NewReplacer(
+		"zodeg@uni.example,1,1,", "zodeg@uni.example,1,1,"+note,
+		"rkovacs@uni.example,1,1,Homework 4: The minority's entry: The result names “Zoë Ødegård”.", "rkovacs@uni.example,,0,"+note,
+	).Replace(fileOfRelease4(t, "list-gradebook.csv"))
+	plain := bookFor("list.csv", "form.csv")
+	require.Equal(t, want, plain.CSV)
+
+	// For an LMS, the same students are credited, but only a filled class list can be saved.
+	moodle, canvas := bookFor("moodle.csv", "form.csv"), bookFor("canvas.csv", "submissions.zip")
+	require.Equal(t, plain.Students, moodle.Students)
+	require.Equal(t, []int{0, 1, 3, 4}, credited(canvas))
+	require.Empty(t, moodle.CSV+canvas.CSV)
 }

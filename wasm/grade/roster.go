@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,12 +18,19 @@ type roster struct {
 	byName    index // by nameKeys
 	byWord    index
 	groups    map[string]clue     // keyed by normalized name without spaces
-	groupsOf  map[int][]string    // each student's group names as listed, including groups that are too large for teams
+	groupsOf  map[int][]group     // by student, including groups that are too large for teams
+	members   index               // by group.key
 	scanned   map[string][]clue   // caches scanAll
 	spellings map[string]spelling // caches withSpelling
 	closest   map[string]likeness // caches likenessOf
 
 	wordsByFirstByte [256][]string
+}
+
+// group is a team or a section of the class list.
+type group struct {
+	name string // as listed
+	key  string // equal for all spellings of the name in one column
 }
 
 type index map[string][]int
@@ -86,7 +94,8 @@ func newRoster(k *classList) *roster {
 		byName:    index{},
 		byWord:    index{},
 		groups:    map[string]clue{},
-		groupsOf:  map[int][]string{},
+		groupsOf:  map[int][]group{},
+		members:   index{},
 		scanned:   map[string][]clue{},
 		spellings: map[string]spelling{},
 		closest:   map[string]likeness{},
@@ -142,33 +151,33 @@ const (
 
 // addGroups treats a column's values as group names if they divide the class into groups. Grades and remarks do that
 // too, so the column header or the value must contain a word such as "team". The groups become clues only if none is
-// larger than teamSizeMax.
+// larger than teamSizeMax or includes the whole class.
 func (r *roster) addGroups(column int) {
 	members, largest := index{}, 0
 	for i, row := range r.rows {
 		members.add(i, row.cell(column))
 		largest = max(largest, len(members[row.cell(column)]))
 	}
-	if largest < 2 || largest == len(r.rows) {
+	isWholeClass := largest == len(r.rows)
+	if largest < 2 || isWholeClass && largest > teamSizeMax {
 		return
 	}
+	areTeams := largest <= teamSizeMax && !isWholeClass
 	hasGroups := groupHeading.MatchString(strings.Join(words(r.heading(column)), " "))
 	for i, row := range r.rows {
 		name := row.cell(column)
-		if name == "" || members[name][0] != i {
+		if name == "" || !hasGroups && !groupName.MatchString(strings.Join(words(name), " ")) {
 			continue
 		}
-		if !hasGroups && !groupName.MatchString(strings.Join(words(name), " ")) {
-			continue
+		if !isPlaceholder(name) {
+			own := group{name, letterOf(column) + " " + cmp.Or(groupKey(name), name)}
+			r.groupsOf[i] = append(r.groupsOf[i], own)
+			r.members.add(i, own.key)
 		}
 		if len(name) < idLengthMin || !strings.ContainsFunc(name, unicode.IsLetter) {
 			name = r.label(column) + " " + name // as in "Group 3"
 		}
-		key := strings.Join(words(name), "")
-		for _, student := range members[row.cell(column)] {
-			r.groupsOf[student] = append(r.groupsOf[student], row.cell(column))
-		}
-		if largest <= teamSizeMax && r.groups[key].students == nil {
+		if key := strings.Join(words(name), ""); areTeams && r.groups[key].students == nil {
 			r.groups[key] = clue{kind: kindGroup, text: name, students: members[row.cell(column)], column: column}
 		}
 	}

@@ -43,6 +43,7 @@ type sheetRow struct {
 	width  int // for CSV, the number of cells including trailing empty ones; otherwise 0
 
 	formulas []int // the columns in which a workbook has a formula
+	isTotal  bool  // a formula summarises its own column
 }
 
 func (r sheetRow) hasResult() bool { return slices.ContainsFunc(r.cells, isResultCell) }
@@ -123,13 +124,6 @@ func (b *sheetBuilder) repeatRow(row, end int) {
 	for next := row + 1; isFilled && next < end && b.cells <= cellsMax; next++ {
 		b.rows = append(b.rows, sheetRow{number: next, cells: b.rows[last].cells})
 		b.cells += len(strings.Join(b.rows[last].cells, ","))
-	}
-}
-
-// markFormula records that a cell has a formula, unless its row is still empty.
-func (b *sheetBuilder) markFormula(row, column int) {
-	if last := len(b.rows) - 1; last >= 0 && b.rows[last].number == row {
-		b.rows[last].formulas = append(b.rows[last].formulas, max(column, 0))
 	}
 }
 

@@ -31,14 +31,17 @@ func (o originalCSV) usualDecimalSign() string {
 	return "."
 }
 
-// rewrite sets the name and the content of the class list with some cells changed. It converts any list other than
-// ordinary CSV.
-func (k *classList) rewrite(filled *table.Filled, edits []edit) (err error) {
+// rewrite sets the name and the content of the class list with some cells of the given columns changed. It converts any
+// list other than ordinary CSV.
+func (k *classList) rewrite(filled *table.Filled, columns []int, edits []edit) (err error) {
 	slices.SortFunc(edits, func(a, b edit) int { return cmp.Or(a.row-b.row, a.column-b.column) })
 	extension := path.Ext(k.source)
 	stem := strings.TrimSuffix(path.Base(k.source), extension) + "-graded"
 	if k.original.content == nil || strings.IndexByte(separators, k.original.separator) < 0 {
-		filled.Name, filled.Content, filled.IsConverted = stem+".csv", []byte(convert(k.sheet, edits)), true
+		rows, omissions := k.withoutFormulas(withEdits(k.sheet, edits), columns)
+		filled.Name, filled.Content, filled.IsConverted = stem+".csv", []byte(convert(rows)), true
+		converted := say.Text("Your class list comes back as CSV in UTF-8, with the values of its cells, but no formats or formulas.")
+		filled.Warnings = slices.Concat(filled.Warnings, []string{converted}, omissions)
 		return nil
 	}
 	filled.Name = stem + cmp.Or(extension, ".csv")
@@ -94,9 +97,21 @@ func (o originalCSV) textFor(cell rawCell, edits []edit) (text string, count int
 	return text, count
 }
 
-// convert returns a sheet as CSV, with edits applied. It preserves empty rows and pads short ones, unless that would
-// exceed cellsMax.
-func convert(rows sheet, edits []edit) string {
+// withEdits returns a copy of a sheet with edits applied. The edits must be sorted.
+func withEdits(rows sheet, edits []edit) (edited sheet) {
+	for _, row := range rows {
+		row.cells = slices.Clone(row.cells)
+		for ; len(edits) > 0 && edits[0].row == row.number; edits = edits[1:] {
+			row.cells = padded(row.cells, edits[0].column+1)
+			row.cells[edits[0].column] = edits[0].text
+		}
+		edited = append(edited, row)
+	}
+	return edited
+}
+
+// convert returns a sheet as CSV. It preserves empty rows and pads short ones, unless that would exceed cellsMax.
+func convert(rows sheet) string {
 	width := 0
 	for _, row := range rows {
 		width = max(width, len(row.cells))
@@ -107,10 +122,6 @@ func convert(rows sheet, edits []edit) string {
 		var cells []string
 		for _, cell := range row.cells {
 			cells = append(cells, asCell(cell))
-		}
-		for ; len(edits) > 0 && edits[0].row == row.number; edits = edits[1:] {
-			cells = padded(cells, edits[0].column+1)
-			cells[edits[0].column] = edits[0].text
 		}
 		for keepsPlaces && len(lines)+1 < row.number {
 			lines = append(lines, padded(nil, width))

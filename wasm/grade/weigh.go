@@ -36,7 +36,7 @@ func (r *roster) weigh(v evidence) match {
 	if name := r.objection(v, students[0]); name != "" {
 		return r.leaveNameConflictToTeacher(v, students[0], name)
 	}
-	return r.credit(v, students) // This includes a partial typed name, which has a doubt (see withName).
+	return r.credit(v, students) // A partial typed name (see withName) gets a doubt there.
 }
 
 // objection returns a name that suggests that the submission isn't from the student whom the clues match, or "".

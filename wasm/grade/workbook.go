@@ -160,19 +160,22 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 	var b sheetBuilder
 	var cell tag
 	var text strings.Builder
-	row, column, formula := 0, -1, ""
+	var formulas []formula
+	row, column, source := 0, -1, ""
 	for t := range tags(markup) {
 		switch t.name {
 		case "row":
 			row, column = t.number("r", row+1), -1
 		case "c":
 			cell, column = t, columnOf(t.attribute("r"), column+1)
-			formula = ""
+			source = ""
 			text.Reset()
+		case "/sheetdata": // Later elements, such as data validations, have formulas that belong to no cell.
+			row = -1
 		case "f":
-			formula = "=" + t.text
-			if hasLink(formula, resultPrefix) {
-				text.WriteString(formula + " ")
+			source, formulas = "="+t.text, append(formulas, formulaAt(t, row, max(column, 0)))
+			if hasLink(source, resultPrefix) {
+				text.WriteString(source + " ")
 			}
 		case "v", "t":
 			value := t.text
@@ -187,7 +190,7 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 			text.WriteString(value)
 		case "/c":
 			if text.Len() == 0 && cell.attribute("t") != "str" { // If a formula's value wasn't saved, use the formula.
-				text.WriteString(formula)
+				text.WriteString(source)
 			}
 			link := links[cell.attribute("r")]
 			delete(links, cell.attribute("r"))
@@ -198,16 +201,27 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 			if !b.set(row, max(column, 0), text.String()) {
 				return nil, tooManyCellsError()
 			}
-			if formula != "" {
-				b.markFormula(row, column)
-			}
 			text.Reset()
 		}
 		if *textLeft < 0 {
 			return nil, errBomb
 		}
 	}
+	b.markFormulas(formulas)
+	if b.cells > cellsMax {
+		return nil, tooManyCellsError()
+	}
 	return b.rows, nil
+}
+
+// formulaAt reads an <f> element. An array formula is stored only in the first of its cells.
+func formulaAt(t tag, row, column int) formula {
+	f := formula{t.text, row, column, 1, 1}
+	if _, end, isRange := strings.Cut(t.attribute("ref"), ":"); isRange && t.attribute("t") == "array" {
+		lastRow, _ := strconv.Atoi(nonDigits.ReplaceAllString(end, ""))
+		f.rows, f.columns = max(lastRow-row+1, 1), max(columnOf(end, column)-column+1, 1)
+	}
+	return f
 }
 
 // columnOf returns the index of the column in a reference such as C7.

@@ -92,9 +92,6 @@ func translate(t *table.Table) {
 	if t.Gradebook == nil {
 		return
 	}
-	for i, warning := range t.Gradebook.Warnings {
-		t.Gradebook.Warnings[i] = say.Shown(warning)
-	}
 	for i := range t.Gradebook.Students {
 		s := &t.Gradebook.Students[i]
 		s.Note = say.Shown(s.Note)
@@ -105,5 +102,8 @@ func translate(t *table.Table) {
 	}
 	if filled := t.Gradebook.Filled; filled != nil {
 		filled.Problem = say.Shown(filled.Problem)
+		for i, warning := range filled.Warnings {
+			filled.Warnings[i] = say.Shown(warning)
+		}
 	}
 }

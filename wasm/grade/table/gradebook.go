@@ -6,24 +6,42 @@ import (
 	"glassraft/core/say"
 )
 
-// BeforeImport introduces the warnings of a gradebook.
-const BeforeImport say.Text = "Before you import the gradebook:"
+// BeforeImport introduces the warnings of a filled class list.
+const BeforeImport say.Text = "Before you import your file:"
 
 // Gradebook has a row for each student of a class list.
 type Gradebook struct {
-	Challenges []string // the headers of the score columns
+	Challenges []string // the challenges' titles, in the order of Student.Scores and Settings.Fills
 	Students   []Student
 	Unmatched  []Unmatched
-	CSV        string   // the gradebook as a file to import into an LMS
-	Warnings   []string // what the teacher must know before importing the CSV, or the filled file
-	Unreadable int      // the length of Table.Unreadable
+	CSV        string // the gradebook as a report; "" if LMS is set
+	LMS        string // the LMS that exported the class list, if importing the CSV there could erase grades
+	Unreadable int    // the length of Table.Unreadable
 
 	Uploads  []Upload
 	Assigned string // Settings.Assigned as a file for the command
+	Answers  string // a file like Assigned that says yes to every question
 
-	Titles  []string // the challenges' titles, in the order of Settings.Fills
 	Columns []Column // the class list's columns that can be filled
 	Filled  *Filled  // nil unless Settings.Fills names a column
+}
+
+// Questions returns the uploads that have a likely student.
+func (g *Gradebook) Questions() []Upload {
+	return slices.DeleteFunc(slices.Clone(g.Uploads), func(u Upload) bool { return len(u.Likely) == 0 })
+}
+
+// Question asks whether an upload should count for its likely students.
+func (g *Gradebook) Question(u *Upload) string {
+	var names []string
+	for _, i := range u.Likely {
+		names = append(names, g.Students[i].Label())
+	}
+	var template say.Text = "Should {source} count for {students}? {reason}"
+	if len(u.Students) > 0 {
+		template = "Should {source} also count for {students}? {reason}"
+	}
+	return say.Fill(template, say.Verbatim(u.Source), say.List(names), u.Why)
 }
 
 // Upload is a submission that the teacher can match to students by hand.
@@ -31,6 +49,7 @@ type Upload struct {
 	Key         string // the value to use in Assigned.Source
 	Who, Source string
 	Students    []int  // who is credited, as indexes into Gradebook.Students
+	Likely      []int  // who gets no credit unless the teacher confirms it
 	Why         string // why nobody is credited, or what the teacher should check
 	IsAssigned  bool   // the teacher has chosen the students
 }
@@ -55,6 +74,7 @@ func (c Column) String() string {
 type Filled struct {
 	Problem     string   // why the list can't be filled; if set, the other fields are empty
 	Plan        []string // which challenge goes into which column
+	Warnings    []string // what the teacher must know before importing the file
 	Changes     []Change
 	Name        string
 	Content     []byte
@@ -81,7 +101,7 @@ func (f *Filled) Summary() string {
 type Student struct {
 	Key        string // the value to use in Assigned.Students
 	Who, ID    string
-	Scores     []string // for each challenge: its points, "0", or "" if there is no result
+	Scores     []string // for each challenge: its points, "0", or "" if no counted result decides it
 	Total      string
 	Note       string
 	HasResult  bool // at least one result is credited to the student
@@ -89,7 +109,15 @@ type Student struct {
 	NeedsLook  bool // the note says what the teacher should check
 }
 
-// Unmatched is a submission that is credited to nobody.
+// Label returns the student's name and ID.
+func (s *Student) Label() string {
+	if s.ID == "" || s.ID == s.Who {
+		return s.Who
+	}
+	return s.Who + " (" + s.ID + ")"
+}
+
+// Unmatched is a submission that has no student, not even a likely one.
 type Unmatched struct{ Who, Source, Why string }
 
 // Headings returns the names of a student's cells.
@@ -117,5 +145,8 @@ func (g *Gradebook) Summary() string {
 	summary := say.Fill("{students}: {missing} without a result, {doubtful} to check, {unmatched}",
 		say.Count(len(g.Students), "{n} student", "{n} students"), missing, doubtful,
 		say.Count(len(g.Unmatched), "{n} result matches nobody", "{n} results match nobody"))
+	if questions := len(g.Questions()); questions > 0 {
+		summary = say.Count(questions, "{summary}, {n} question for you", "{summary}, {n} questions for you", summary)
+	}
 	return withUnreadable(g.Unreadable, summary)
 }

@@ -12,12 +12,12 @@ import (
 )
 
 // drawFills draws, for each challenge, a menu that chooses the column of the class list for its scores, and then a
-// status line. These come first in the dialog because filling in the class list is the safer choice: it never erases a
-// grade, whereas importing a new gradebook can.
+// status line. These come first in the dialog because filling in the class list is the only way to get a file for an
+// import.
 func drawFills(b *ui.Builder, g *grades.Model) {
 	book, fills := g.Table.Gradebook, g.Table.Settings.Fills
 	b.Text("card", "fill.title", "p", "Fill in your own file", "class", "tally", "data-reveal", "yes")
-	for i, title := range book.Titles {
+	for i, title := range book.Challenges {
 		var fill table.Fill
 		if i < len(fills) {
 			fill = fills[i]

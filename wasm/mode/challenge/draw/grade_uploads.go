@@ -49,21 +49,21 @@ func drawUploads(b *ui.Builder, g *grades.Model) {
 }
 
 // uploadsToShow returns the indexes of the uploads that get menus, and the number that were omitted because of
-// studentOptionsMax. Uploads that are credited to nobody, or were matched by hand, have priority.
+// studentOptionsMax. Uploads that wait for the teacher have priority, so answering one makes room for the next.
 func uploadsToShow(book *table.Gradebook, picked string) (shown []int, more int) {
-	var unmatched, doubtful []int
+	var waiting, settled []int
 	for i, u := range book.Uploads {
 		switch {
 		case u.Key == picked:
 			shown = append(shown, i)
-		case len(u.Students) == 0 || u.IsAssigned:
-			unmatched = append(unmatched, i)
-		case u.Why != "":
-			doubtful = append(doubtful, i)
+		case !u.IsAssigned && (len(u.Students) == 0 || len(u.Likely) > 0):
+			waiting = append(waiting, i)
+		case u.IsAssigned || u.Why != "":
+			settled = append(settled, i)
 		}
 	}
 	options := 0
-	for _, i := range slices.Concat(unmatched, doubtful) {
+	for _, i := range slices.Concat(waiting, settled) {
 		if options > studentOptionsMax {
 			more++
 			continue
@@ -75,16 +75,25 @@ func uploadsToShow(book *table.Gradebook, picked string) (shown []int, more int)
 	return shown, more
 }
 
-// drawUpload draws a menu for each student of an upload, and one more menu for adding a student.
+// drawUpload draws a button for each likely student of an upload, a menu for each credited student, and one more menu
+// for adding a student.
 func drawUpload(b *ui.Builder, book *table.Gradebook, index int) {
 	u, number := &book.Uploads[index], strconv.Itoa(index)
 	who, source := say.Verbatim(u.Who), say.Verbatim(u.Source)
 	text, testID := say.Sentences(say.Fill("{source} counts for the students chosen here.", source), u.Why), "gradebook-upload"
-	if len(u.Students) == 0 {
+	switch {
+	case len(u.Likely) > 0:
+		text, testID = book.Question(u), "gradebook-question"
+	case len(u.Students) == 0:
 		text, testID = say.Fill("{who} ({source}) doesn’t count. {reason}", who, source, u.Why), "gradebook-unmatched"
 	}
 	key := b.Add("gradebook.uploads", "gradebook.upload."+number, "li", "class", "asks")
 	b.Text(key, key+".text", "span", text, "data-testid", testID)
+	for _, i := range u.Likely {
+		b.Text(key, key+".accept."+strconv.Itoa(i), "button", say.Fill("Yes, credit {student}", say.Verbatim(book.Students[i].Who)),
+			"type", "button", "class", "accept", "data-act", string(action.GradeAssign), "data-arg", fmt.Sprintf("%d %d %d", index, len(u.Students), i),
+			"data-testid", fmt.Sprintf("grade-accept-%d-%d", index, i))
+	}
 	for place, chosen := range append(slices.Clip(u.Students), -1) {
 		menu := b.Control(key, key+"."+strconv.Itoa(place), "select", strconv.Itoa(chosen),
 			"aria-label", say.Fill("Student {number} of {source}", place+1, source),
@@ -93,7 +102,7 @@ func drawUpload(b *ui.Builder, book *table.Gradebook, index int) {
 		b.Text(menu, menu+".none", "option", ui.Either(chosen < 0, say.Text("Add a student"), say.Text("Nobody")), "value", grades.None)
 		for i, s := range book.Students {
 			if i == chosen || !slices.Contains(u.Students, i) {
-				drawOption(b, menu, i, s.Who+ui.When(s.ID != "" && s.ID != s.Who, " ("+s.ID+")"))
+				drawOption(b, menu, i, s.Label())
 			}
 		}
 	}

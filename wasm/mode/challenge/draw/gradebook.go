@@ -13,23 +13,28 @@ import (
 
 // drawGradesWithClass draws the grading dialog's content once there is a class list: first the menus for filling it in,
 // then what the teacher should check before saving. If a column is chosen, it lists the cells that will change.
-// Otherwise it offers to save a new gradebook.
+// Otherwise it offers to save the gradebook as a report.
 func drawGradesWithClass(b *ui.Builder, m *app.Model) {
 	g, book := &m.Grades, m.Grades.Table.Gradebook
 	drawFills(b, g)
 	b.Text("card", "gradebook.status", "p", book.Summary(), "class", "tally", "data-testid", "gradebook-status")
 	drawUnreadable(b, g.Table.Unreadable)
-	if book.Filled != nil && len(book.Warnings) > 0 {
-		drawImportWarnings(b, table.BeforeImport, book.Warnings)
+	if book.Filled != nil && len(book.Filled.Warnings) > 0 {
+		drawImportWarnings(b, book.Filled.Warnings)
 	}
 	drawGradedChallenges(b, g.Table)
 	drawGradeSettings(b, g.Table)
 	drawUploads(b, g)
-	if book.Filled != nil {
+	switch {
+	case book.Filled != nil:
 		drawChanges(b, book.Filled.Changes)
-	} else {
-		box := drawImportWarnings(b, "Or save a new gradebook. Before you import it:", book.Warnings)
-		drawGradesButton(b, box, action.SaveGradebook, "", "Save the gradebook", "")
+	case book.LMS != "":
+		refusal := say.Fill("The gradebook can't be saved as CSV, because importing it into {platform} could erase grades. "+
+			"Fill in a column of your class list instead. To use a new column, first add its header to the list.", say.Verbatim(book.LMS))
+		b.Text("card", "gradebook.refusal", "p", refusal, "class", "hint", "data-testid", "gradebook-refusal")
+	default:
+		row := b.Add("card", "gradebook.save", "div", "class", "beside")
+		drawGradesButton(b, row, action.SaveGradebook, "", "Save the gradebook as a report", "")
 	}
 	drawGradebook(b, book)
 	drawGradeInputs(b, m)
@@ -47,7 +52,7 @@ func drawGradebook(b *ui.Builder, book *table.Gradebook) {
 	b.Add("gradebook.table", "gradebook.body", "tbody")
 	students := book.Students
 	if len(students) > gradeRowsMax {
-		// Show only the students who need checking, because a CSV for the Canvas LMS doesn't include their notes.
+		// Show only the students who need checking, because a filled class list doesn't include their notes.
 		students = slices.DeleteFunc(slices.Clone(students), func(s table.Student) bool { return !s.NeedsLook })
 	}
 	students = students[:min(len(students), gradeRowsMax)]
@@ -62,19 +67,16 @@ func drawGradebook(b *ui.Builder, book *table.Gradebook) {
 		}
 	}
 	if more := len(book.Students) - len(students); more > 0 {
-		b.Text("card", "gradebook.more", "p", say.Count(more, "The CSV has {n} more row.", "The CSV has {n} more rows."), "class", "hint")
+		b.Text("card", "gradebook.more", "p", say.Count(more, "{n} more student isn't shown.", "{n} more students aren't shown."), "class", "hint")
 	}
 }
 
-// drawImportWarnings draws a box that warns of what importing the file into the LMS can overwrite. It returns the box's
-// key.
-func drawImportWarnings(b *ui.Builder, title say.Text, warnings []string) string {
+func drawImportWarnings(b *ui.Builder, warnings []string) {
 	box := b.Add("card", "gradebook.warnings", "div", "class", "before-import", "role", "note")
-	b.Text(box, box+".title", "strong", title, "data-testid", "gradebook-warning")
+	b.Text(box, box+".title", "strong", table.BeforeImport, "data-testid", "gradebook-warning")
 	for i, text := range warnings {
 		b.Text(box, box+"."+strconv.Itoa(i), "p", text, "data-testid", "gradebook-warning")
 	}
-	return box
 }
 
 // drawUnreadable lists the files that couldn't be read. The list is near the top of the dialog, because each file may

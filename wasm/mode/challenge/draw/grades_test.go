@@ -150,17 +150,15 @@ func TestTheGradebookAndTheMenusOfTheSettings(t *testing.T) {
 	p.show(table.Table{
 		Rows:       []table.Row{{Who: "A", ID: "007"}},
 		Columns:    []string{"Nafn"},
-		Notes:      []table.Note{{About: table.AboutEncoding, Asks: true, Text: "It may be gbk."}, {About: table.AboutClass, Text: "1 student"}},
+		Notes:      []table.Note{{About: table.AboutEncoding, Asks: true, Text: "Choose its encoding."}, {About: table.AboutClass, Text: "1 student"}},
 		Challenges: []table.Challenge{{Title: "Mine"}, {Title: "Elect S1", Source: "the course", Script: "text"}},
 		Gradebook: &table.Gradebook{
 			Challenges: []string{"Homework"},
 			Students:   []table.Student{{Who: "A", Scores: []string{"1"}, Total: "1"}},
 			Uploads:    []table.Upload{{Who: "B", Source: "b.txt", Why: "It has no name."}},
 			CSV:        "name\n",
-			Warnings:   []string{"Import it as a new column."},
 		},
 	})
-	require.Equal(t, []string{"Or save a new gradebook. Before you import it:", "Import it as a new column."}, scenetest.TextsOf(scene.Draw(p.Model), "gradebook-warning"))
 	require.Len(t, p.has("gradebook-row"), 1)
 	require.Empty(t, p.has("grade-set-0"))
 	require.Contains(t, p.click("grade-set-1"), browser.GradeAgainst{Name: "the course", Script: "text"})
@@ -200,6 +198,35 @@ func TestMenusGiveAResultToStudents(t *testing.T) {
 	require.Equal(t, []table.Assigned{{Source: "a.txt"}}, p.choose("grade-assign-0-0", grades.None).Assigned)
 }
 
+func TestOneClickAcceptsALikelyStudent(t *testing.T) {
+	t.Parallel()
+	p := newGradesPage(t)
+	p.show(table.Table{Rows: []table.Row{{}}, Gradebook: &table.Gradebook{
+		Students: []table.Student{{Key: "007", Who: "Ann", ID: "007"}, {Key: "008", Who: "Li"}, {Key: "009", Who: "Sam"}},
+		Uploads: []table.Upload{
+			{Key: "a.txt", Source: "a.txt", Likely: []int{0}, Why: "It has another id."},
+			{Key: "b.txt", Source: "b.txt", Students: []int{1}, Likely: []int{2}, Why: "They are a team."},
+		},
+	}})
+	require.Equal(t, []string{"Should a.txt count for Ann (007)? It has another id.", "Should b.txt also count for Sam? They are a team."},
+		scenetest.TextsOf(scene.Draw(p.Model), "gradebook-question"))
+	require.Equal(t, "Yes, credit Ann", p.has("grade-accept-0-0")[0].Text)
+	p.click("grade-accept-0-0")
+	p.click("grade-accept-1-2")
+	require.Equal(t, []table.Assigned{{Source: "a.txt", Students: []string{"007"}}, {Source: "b.txt", Students: []string{"008", "009"}}},
+		p.Grades.Table.Settings.Assigned)
+	require.Empty(t, p.has("gradebook-question"))
+}
+
+func TestTheGradebookOfAnLMSIsShownButNotSaved(t *testing.T) {
+	t.Parallel()
+	p := newGradesPage(t)
+	p.show(table.Table{Rows: []table.Row{{}}, Gradebook: &table.Gradebook{LMS: "Canvas", Students: []table.Student{{Who: "A"}}}})
+	require.Len(t, p.has("gradebook-row"), 1)
+	require.Empty(t, p.has("grade-save-book"))
+	require.Contains(t, p.has("gradebook-refusal")[0].Text, "into Canvas could erase grades. Fill in a column")
+}
+
 func TestALargeClassGetsALimitedNumberOfMenus(t *testing.T) {
 	t.Parallel()
 	p := newGradesPage(t)
@@ -214,7 +241,7 @@ func TestALargeClassGetsALimitedNumberOfMenus(t *testing.T) {
 func TestTheTeachersFileIsSavedOnceItsChangesAreShown(t *testing.T) {
 	t.Parallel()
 	p := newGradesPage(t)
-	book := &table.Gradebook{Titles: []string{"One", "Two"}, Columns: []table.Column{{Name: "HW", Points: "10"}}}
+	book := &table.Gradebook{Challenges: []string{"One", "Two"}, Columns: []table.Column{{Name: "HW", Points: "10"}}}
 	p.show(table.Table{Rows: []table.Row{{}}, Gradebook: book})
 	require.Empty(t, p.click("grade-save-filled"), "no column is chosen")
 	require.Equal(t, "true", scenetest.Attr(p.has("grade-save-filled")[0], "aria-disabled"))
@@ -247,7 +274,7 @@ func TestTheTeachersFileIsSavedOnceItsChangesAreShown(t *testing.T) {
 func TestNoFileIsOlderThanTheLatestChoice(t *testing.T) {
 	t.Parallel()
 	p := newGradesPage(t)
-	book := &table.Gradebook{Titles: []string{"One"}, Columns: []table.Column{{Name: "HW"}}, Uploads: []table.Upload{{}}, Assigned: "source,student\n"}
+	book := &table.Gradebook{Challenges: []string{"One"}, Columns: []table.Column{{Name: "HW"}}, Uploads: []table.Upload{{}}, Assigned: "source,student\n"}
 	p.show(table.Table{Rows: []table.Row{{}}, Gradebook: book})
 	p.choose("grade-fill-column-0", "0")
 	for _, button := range []string{"grade-save", "grade-save-book", "grade-save-assigned", "grade-save-filled"} {

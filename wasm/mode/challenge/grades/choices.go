@@ -88,7 +88,8 @@ func (m *Model) assign(arg string) error {
 		chosen = []int{student}
 	}
 	u.Students = slices.Concat(u.Students[:position], chosen, u.Students[min(position+1, len(u.Students)):])
-	u.IsAssigned = true
+	u.Likely = slices.DeleteFunc(slices.Clone(u.Likely), func(i int) bool { return slices.Contains(chosen, i) })
+	u.IsAssigned, m.Picked = true, u.Key // Keep the upload in the list, however many others wait.
 	assigned := table.Assigned{Source: u.Key}
 	for _, i := range u.Students {
 		assigned.Students = append(assigned.Students, book.Students[i].Key)
@@ -130,7 +131,7 @@ func (m *Model) choosePoints(arg string) error {
 }
 
 func (m *Model) changeFill(arg string, edit func(f *table.Fill, value string)) error {
-	fills := make([]table.Fill, len(m.Table.Gradebook.Titles))
+	fills := make([]table.Fill, len(m.Table.Gradebook.Challenges))
 	index, value := cutIndex(arg, len(fills))
 	if index < 0 {
 		return action.ErrGone

@@ -198,6 +198,8 @@ func (m *Model) save() {
 
 func (m *Model) hasGradebook() bool { return m.hasTable() && m.Table.Gradebook != nil }
 
+func (m *Model) canSaveGradebook() bool { return m.hasGradebook() && m.Table.Gradebook.LMS == "" }
+
 func (m *Model) saveGradebook() {
 	m.downloadWithMatches(browser.Download{Name: "gradebook.csv", Type: "text/csv", Bytes: []byte(m.Table.Gradebook.CSV)})
 }
@@ -254,7 +256,7 @@ func (m *Model) saveFilled() {
 	m.downloadWithMatches(browser.Download{Name: filled.Name, Type: "application/octet-stream", Bytes: filled.Content})
 }
 
-const unsavedMatchesWarning say.Text = "Your matches aren’t saved. Save the gradebook first, or press “Start over” again to discard them."
+const unsavedMatchesWarning say.Text = "Your matches aren’t saved. Save your file or your choices first, or press “Start over” again to discard them."
 
 func (m *Model) clear() {
 	if m.HasUnsavedMatches() && m.Error != unsavedMatchesWarning {
@@ -278,7 +280,7 @@ func (m *Model) Actions() []action.Action {
 		{ID: action.GradeAgainstLink, Help: "Grade the results against the challenge in this link", Enabled: m.IsOpen, Do: func(string) error { return m.useLink() }},
 		{ID: action.OpenGraded, Help: "Open this result", Enabled: m.hasTable, Do: action.IntArg(m.openResult)},
 		{ID: action.SaveGrades, Help: "Save the table for a spreadsheet program", Enabled: m.hasTable, Do: m.whenGraded(m.hasTable, m.save)},
-		{ID: action.SaveGradebook, Help: "Save the gradebook for your learning platform", Enabled: m.hasGradebook, Do: m.whenGraded(m.hasGradebook, m.saveGradebook)},
+		{ID: action.SaveGradebook, Help: "Save the scores and notes for a spreadsheet program", Enabled: m.canSaveGradebook, Do: m.whenGraded(m.canSaveGradebook, m.saveGradebook)},
 		{ID: action.SaveAssigned, Help: "Save the matches that you made by hand", Enabled: m.canSaveAssigned, Do: m.whenGraded(m.canSaveAssigned, m.saveAssigned)},
 		{ID: action.SaveFilled, Help: "Save your class list with the scores in it", Enabled: m.CanSaveFilled, Do: m.whenGraded(m.hasFilled, m.saveFilled)},
 		{ID: action.ClearGrades, Help: "Forget these results and challenges", Enabled: m.IsOpen, Do: action.Simple(m.clear)},
