@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
+	"slices"
 
 	"glassraft/core/say"
 	"glassraft/wasm/grade"
@@ -53,6 +54,9 @@ func gradeFiles(in grade.Input, settings, earlier []grade.File, texts say.Catalo
 		in.Course = append(in.Course, c.Text)
 	}
 	t, err := grade.Grade(in)
+	if err == nil && dropHiddenFills(&in.Settings, t.Gradebook) {
+		t, err = grade.Grade(in)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -67,6 +71,21 @@ func gradeFiles(in grade.Input, settings, earlier []grade.File, texts say.Catalo
 		table.Answer
 		playedMoves
 	}{table.Answer{Table: *t, CSV: csv, Settings: in.Settings}, cache})
+}
+
+// dropHiddenFills forgets each column that the dialog's menus don't offer, and its points. Such a choice was made for an
+// earlier class list. It reports whether there was one.
+func dropHiddenFills(s *table.Settings, book *table.Gradebook) (hasDropped bool) {
+	if book == nil {
+		return false
+	}
+	for i, fill := range s.Fills {
+		isOffered := slices.ContainsFunc(book.Columns, func(c table.Column) bool { return c.Name == fill.Column })
+		if fill.Column != "" && (!isOffered || i >= len(book.Challenges)) {
+			s.Fills[i], hasDropped = table.Fill{}, true
+		}
+	}
+	return hasDropped
 }
 
 // translate translates the table's strings in place. The main module can't do that, because the translation of a string

@@ -57,3 +57,23 @@ func TestAChoicePlaysNoResultAgain(t *testing.T) {
 	_, plays = run(homework+"budget 5\n", grade.Text("earlier", first))
 	require.Equal(t, 2, plays, "the moves may achieve something else in another challenge")
 }
+
+func TestAnotherClassListForgetsTheColumnsThatItLacks(t *testing.T) {
+	t.Parallel()
+	const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n"
+	run := func(heading string) (answer table.Answer) {
+		in := grade.Input{Challenges: []grade.File{grade.Text("h", homework)}, Results: []grade.File{grade.Text("a", homework+"result A B\n  campaign 1\n")}}
+		in.Class = []grade.File{grade.Text("class.csv", "Name,"+heading+"\nPoints Possible,20\nA B,\n")}
+		settings := grade.Text("settings", `{"Fills":[{"Column":"Homework 4","Points":"7.5"}]}`)
+		encoded, err := gradeFiles(in, []grade.File{settings}, nil, nil, func(float64) {})
+		require.NoError(t, err)
+		require.NoError(t, json.Unmarshal(encoded, &answer))
+		return answer
+	}
+	require.Equal(t, "7.5", run("Homework 4").Gradebook.Filled.Changes[0].New)
+
+	answer := run("Homework 4 (1234)")
+	require.Nil(t, answer.Gradebook.Filled)
+	require.Equal(t, []table.Fill{{}}, answer.Settings.Fills)
+	require.Equal(t, []string{"1"}, answer.Gradebook.Students[0].Scores)
+}
