@@ -168,7 +168,7 @@ func TestGradeSaysWhatAnswersItsQuestions(t *testing.T) {
 	answers, _, _ = strings.Cut(answers, "\n\n")
 	content, summary = fill("-assign", write("answers.csv", answers))
 	require.Equal(t, strings.Replace(list, "0041901,", "0041901,10", 1), content)
-	require.NotContains(t, summary, "Questions")
+	require.NotContains(t, summary, "Should ")
 }
 
 func TestInParallelDoesEachIndexOnce(t *testing.T) {

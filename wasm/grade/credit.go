@@ -42,7 +42,8 @@ func (r *roster) isOnRecord(v evidence, students []int) bool {
 	isForeignID := v.student.isFromCanvas && !r.isCanvas // Canvas's own IDs can equal student IDs by chance.
 	hasListedID := !isForeignID && overlap(students, union(r.byID.find(idKeys(student{ids: v.student.ids})...), r.byNumber[v.student.number]))
 	return slices.ContainsFunc(v.external, func(c clue) bool {
-		isUploader := c.origin == originLMS && c.kind != kindName && (c.doubt == "" || hasListedID)
+		mayFitByChance := c.kind == kindName || c.kind == kindNumber && isForeignID
+		isUploader := c.origin == originLMS && !mayFitByChance && (c.doubt == "" || hasListedID)
 		return (isUploader || c.hasMail) && c.conflict == "" && slices.Equal(c.students, students)
 	})
 }

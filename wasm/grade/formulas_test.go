@@ -45,8 +45,8 @@ func TestAFilledWorkbookHasNoOutdatedTotals(t *testing.T) {
 			[]string{"Name|HW", "Sam Roe=X1|2=1+1", "Kim Lee=X2|8=5+3"}, "Name,HW\nSam Roe,10\nKim Lee,8\n", "no formats or formulas",
 		},
 		"an average": {
-			[]string{"Mean:|4=B4", "Name|Lab|HW", "Sam Roe|4", "Average|4=B3|0=C3", "Due|Friday"},
-			"Name,Lab,HW\nSam Roe,4,10\nDue,Friday,\n", "Rows 1 and 4 are left out",
+			[]string{"Mean:|4=B4", "Name|Grade|HW", "Sam Roe|4", "Average|4=B3|0=C3", "Due|Friday"},
+			"Name,Grade,HW\nSam Roe,4,10\nDue,Friday,\n", "Rows 1 and 4 are left out",
 		},
 		"an average with an unknown label": {
 			[]string{"Name|Lab|HW", "Sam Roe|4", "Kim Lee|2", "Meðaltal|3=AVERAGE(B2:B3)|0=AVERAGE(C2:C3)"},
