@@ -342,3 +342,22 @@ func TestAMutedRunnerComparesOnlyErrors(t *testing.T) {
 	r.Unmute()
 	require.True(t, differs(), "an output that is printed")
 }
+
+func TestCompactWithoutAnIndexStopsAtTheSnapshot(t *testing.T) {
+	t.Parallel()
+	const written = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 1\nstabilize\n"
+	lastError := func(text string) (err error) {
+		f, err := script.Parse(written + text)
+		require.NoError(t, err)
+		r, err := script.NewRunner(f)
+		require.NoError(t, err)
+		for o, more := r.Step(); more && err == nil; o, more = r.Step() {
+			err = o.Err
+		}
+		return err
+	}
+	for _, node := range []string{"1", "leader"} {
+		require.NoError(t, lastError("snapshot 1\npropose 1 set x 2\nstabilize\ncompact "+node+"\nexpect S1.first = 3 and S1.applied = 3\n"))
+	}
+	require.EqualError(t, lastError("snapshot 1\ncompact 2\n"), "S2 has no snapshot; take one first with: snapshot 2")
+}
