@@ -151,8 +151,8 @@ func TestShowAndHide(t *testing.T) {
 func TestIllegalDirections(t *testing.T) {
 	t.Parallel()
 	for lines, want := range map[string]string{
-		"card 1":                 "script:2: card: move this directly below a say or an ask",
-		"say A.\nheal\ncard 1":   "script:4: card: move this directly below a say or an ask",
+		"card 1":                 "script:2: card: move this directly below a say, or below the last answer of an ask",
+		"say A.\nheal\ncard 1":   "script:4: card: move this directly below a say, or below the last answer of an ask",
 		"say A.\ncard 1\ncard 2": "script:4: card: a step can only have one",
 		"say A.\ncard":           "card: the node is missing",
 		"say A.\ncard 0":         "card: expected a specific node",
@@ -160,7 +160,7 @@ func TestIllegalDirections(t *testing.T) {
 		"say A.\ncard 1 poll":    `card: unknown value "poll"; expected term, vote,`,
 		"say A.\ncard none vote": `card: unexpected "vote"`,
 
-		"say A.\nheal\nshow votes":        "script:4: show: move this directly below a say or an ask",
+		"say A.\nheal\nshow votes":        "script:4: show: move this directly below a say, or below the last answer of an ask",
 		"say A.\nshow votes\nshow copies": "script:4: show: a step can only have one",
 		"say A.\nshow":                    "show: the subject is missing",
 		"say A.\nshow none votes":         `show: unknown value "none"; expected votes, copies, progress`,
