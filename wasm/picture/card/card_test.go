@@ -51,7 +51,7 @@ func TestWhichCardAStepHas(t *testing.T) {
 		"say S2 refuses.\ncard 1\n":                "S1 refuses to vote for S3",
 		"say S2 has an entry.\ncard 2 append\n":    "", // S2 has entered another term since.
 		"say S1 refuses.\ncard none\n":             "",
-		"crash 2\nsay S2 has refused, and died.\n": "S1 steps down",
+		"crash 2\nsay S2 has refused, and died.\n": "", // A later stop has happened.
 	} {
 		require.Equal(t, want, titleOf(secondStep(t, rest)), rest)
 	}

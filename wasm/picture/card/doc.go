@@ -21,7 +21,7 @@
 // # Which card is shown
 //
 //   - Free play shows the card of the latest stop, or that of the current event if the user steps by events.
-//   - A lesson shows the asked card, however old its decision is, or else the card of the step's newest stop that has
+//   - A lesson shows the asked card, however old its decision is, or else the card of the step's last stop, if it has
 //     one. A step without events keeps the previous step's card and stops.
 //   - A challenge shows the card of the move's current stop.
 //
@@ -34,6 +34,9 @@
 // card. If that card's decision is made during the step, and the card is still shown at the step's end, the stops after
 // it are dropped, except for faults, repairs and violations. Stops that only replicate a new leader's empty entry are
 // dropped too, unless the step has no others. A step in which only time passes gets a stop that says so.
+//
+// The stops of a try's option don't end at the asked card, and its decisive stops are never dropped: the one that made
+// the option's condition true, and the first in which a leader steps down.
 //
 // # Bands
 //

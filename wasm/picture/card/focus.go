@@ -55,21 +55,15 @@ func (f *focus) cardIn(frame *view.Frame) decided {
 }
 
 // findFocus returns the focus at the current position in a step, which is usually that of the current stop. At the
-// step's end, it is that of the asked card, or else of the newest stop that has a card.
+// step's end, it is that of the asked card, if there is one. An option whose asked card is outdated ends on its last stop.
 func (m *Model) findFocus() focus {
 	scope, stops := m.basis.scope, m.stepStops.Stops[:m.current+1]
-	isAtEnd := m.at == scope.To
+	showsAsked := scope.Node != 0 && !(scope.IsOption && m.stepStops.IsCardPast())
 	switch {
-	case isAtEnd && scope.Node != 0:
+	case m.at == scope.To && showsAsked:
 		return m.stepStops.chosen
 	case len(stops) == 0:
 		return focus{}
-	case isAtEnd && !scope.NoCard:
-		for _, s := range slices.Backward(stops) {
-			if s.focus.cardIn(m.session.Frame).Decision != nil {
-				return s.focus
-			}
-		}
 	}
 	return stops[len(stops)-1].focus
 }

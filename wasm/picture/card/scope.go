@@ -19,6 +19,9 @@ type Scope struct {
 	NoCard    bool
 	NoMarks   bool // at the step's end, no messages or entries are highlighted
 	NoStops   bool // the page shows neither the stops nor the card
+
+	IsOption bool            // the events are those of a try's option
+	Decisive history.EventID // the event that made the option's condition true; history.Start if none did
 }
 
 // ScopeKind is a way to choose a card.
@@ -27,7 +30,7 @@ type ScopeKind uint8
 const (
 	None    ScopeKind = iota
 	OfEvent           // the card of the session's description, or else the current event's decision
-	OfStep            // the card that the lesson asks for, or else that of the newest stop that has one
+	OfStep            // the card that the lesson asks for, or else that of the last stop
 	OfMove            // the card of the current stop, as in free play
 )
 

@@ -30,10 +30,11 @@ func (s *StepStops) findStep(h *history.History, scope Scope, all []*stop.Stop, 
 	asked.Decision = withDecider(asked.Decision, scope.Check)
 	ofCard := stopOfCard(all, asked, start)
 	all = dropRoutine(h, all, ofCard)
-	if asked.event > start && asked.holdsIn(s.end) {
+	kept := append(decisiveStops(scope, all), ofCard)
+	if asked.event > start && asked.holdsIn(s.end) && !scope.IsOption {
 		all = endAtCard(h, scope, all, asked, ofCard)
 	}
-	if s.Stops, err = describeStops(h, trim(h, all, ofCard), moments); err != nil {
+	if s.Stops, err = describeStops(h, trim(h, all, kept), moments); err != nil {
 		return err
 	}
 	s.addCard(asked, ofCard, start)
@@ -45,10 +46,27 @@ func (s *StepStops) findStep(h *history.History, scope Scope, all []*stop.Stop, 
 		s.Stops = append(s.Stops, laterStop(h, s.Stops[last].Event, scope.To))
 	}
 	for len(s.Stops) > StopsMax {
-		least := slices.MinFunc(s.Stops[:len(s.Stops)-1], func(a, b Stop) int { return cmp.Compare(a.rank(h), b.rank(h)) })
+		least := slices.MinFunc(s.Stops[:len(s.Stops)-1], func(a, b Stop) int { return cmp.Compare(a.rank(h, kept), b.rank(h, kept)) })
 		s.Stops = slices.DeleteFunc(s.Stops, func(s Stop) bool { return s.desc != nil && s.desc == least.desc })
 	}
 	return nil
+}
+
+// decisiveStops returns the stops that explain an option's outcome, or nil for a step. They would otherwise give way to
+// the option's own commands, and to the election that follows when a leader steps down.
+func decisiveStops(scope Scope, all []*stop.Stop) (decisive []*stop.Stop) {
+	if !scope.IsOption {
+		return nil
+	}
+	if i := slices.IndexFunc(all, func(s *stop.Stop) bool { return s.MainChange.Kind == stop.StepsDown }); i >= 0 {
+		decisive = append(decisive, all[i])
+	}
+	for _, s := range slices.Backward(all) {
+		if s.Previous.End() < scope.Decisive { // The event is part of this stop, or of a routine one that follows it.
+			return append(decisive, s)
+		}
+	}
+	return decisive
 }
 
 // stopOfCard returns the stop whose caption describes a decision, or nil.

@@ -55,13 +55,14 @@ func Find(h *history.History, scope Scope, moments *narration.Moments) (s StepSt
 	return s, s.addFallbackCard(h, scope, moments)
 }
 
-// trim drops the least important stops until StopsMax are left. It keeps the last one, and also kept, which may be nil.
-func trim(h *history.History, all []*stop.Stop, kept *stop.Stop) []*stop.Stop {
+// trim drops the least important stops until StopsMax are left. It keeps the last one, and those in kept.
+func trim(h *history.History, all, kept []*stop.Stop) []*stop.Stop {
 	if len(all) <= StopsMax {
 		return all
 	}
 	byRank := slices.Clone(all[:len(all)-1])
-	slices.SortStableFunc(byRank, func(a, b *stop.Stop) int { return cmp.Compare(rankOf(h, a, a == kept), rankOf(h, b, b == kept)) })
+	rank := func(s *stop.Stop) int { return rankOf(h, s, slices.Contains(kept, s)) }
+	slices.SortStableFunc(byRank, func(a, b *stop.Stop) int { return cmp.Compare(rank(a), rank(b)) })
 	staying := append(byRank[len(all)-StopsMax:], all[len(all)-1])
 	return slices.DeleteFunc(all, func(s *stop.Stop) bool { return !slices.Contains(staying, s) })
 }
@@ -76,12 +77,12 @@ func rankOf(h *history.History, s *stop.Stop, isKept bool) int {
 	return s.MainChange.Kind.Rank()
 }
 
-// rank is like rankOf. The stop of the asked card and the stops that this package has added rank highest.
-func (s *Stop) rank(h *history.History) int {
+// rank is like rankOf. The stop of the asked card, the stops in kept and those that this package has added rank highest.
+func (s *Stop) rank(h *history.History, kept []*stop.Stop) int {
 	if s.desc == nil {
 		return rankOf(h, nil, true)
 	}
-	return rankOf(h, s.desc.Stop, s.IsChosen)
+	return rankOf(h, s.desc.Stop, s.IsChosen || slices.Contains(kept, s.desc.Stop))
 }
 
 // IsAction reports whether a stop is about a fault, a repair or a command.

@@ -21,14 +21,30 @@ func checkDirections(file *script.File) (f findings) {
 		if p.RunTo(p.CursorAtStep(step), func() {}) != nil || p.History().Seek(p.CursorEvent()) != nil {
 			return f
 		}
+		p.SyncWithHistory()
 		if asked, line, _ := player.Direction[script.Card](&p, step); asked.Node != 0 {
 			f.checkCard(&p, asked, line)
 		}
 		if show, line, has := player.Direction[script.Show](&p, step); has {
 			f.checkShow(&p, show, line)
 		}
+		if try, line, has := player.Direction[script.Try](&p, step); has && p.OpenTry() {
+			f.checkOptionCards(&p, try, line)
+		}
 	}
 	return f
+}
+
+// checkOptionCards checks that the decisions that a try's options ask for exist. p must have opened the try.
+func (f *findings) checkOptionCards(p *player.Model, try script.Try, line int) {
+	for i, o := range try.Options {
+		if o.Card == nil || o.Card.Node == 0 || p.PlayOption(i) != nil {
+			continue
+		}
+		if stops, err := card.Find(p.History(), p.CardScope(), new(narration.Moments)); err == nil && !stops.HasAskedCard() {
+			f.add(line, "option %q: %v hasn't made such a decision, so there is no card to show; name another node or kind of decision", o.Text, o.Card.Node)
+		}
+	}
 }
 
 // checkCard checks that the requested card will be shown. It adds only notes, because lessons that passed in earlier

@@ -43,4 +43,7 @@ func TestADirectionMustNameWhatIsThere(t *testing.T) {
 	} {
 		require.Regexp(t, want, findings(t, head+lines+"\nexpect safe\n"), lines)
 	}
+	const option = " | safe\n    campaign 1\n    stabilize\n    why It wins.\n"
+	require.Regexp(t, `^line 9: option "Read": S2 hasn't made such a decision.*\n$`,
+		findings(t, head+"say Look.\nexpect safe\ntry Which?\n  - Vote"+option+"    card 2 vote\n  - Read"+option+"    card 2 read\nsay Done.\nexpect safe\n"))
 }

@@ -14,6 +14,10 @@ func (p *Model) CardScope() card.Scope {
 	hidesMarks := hasShow && (show == script.Show{} || show.States)
 	if p.ShowsOption() {
 		scope.From, scope.NoMarks = p.endEvent(p.cursor), hidesMarks
+		scope.IsOption, scope.Decisive = true, p.tried[p.option].outcome.Decisive
+		if chosen := p.file.Commands[p.option.command].Action.(script.Try).Options[p.option.option].Card; chosen != nil {
+			scope.Node, scope.Topic, scope.Check, scope.NoCard = chosen.Node, chosen.Kind, chosen.Check, chosen.Node == 0
+		}
 		return scope
 	}
 	if p.IsBetweenSteps() {
