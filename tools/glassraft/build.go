@@ -16,8 +16,9 @@ var buildSubcommand = cli.Subcommand{
 	Examples: []cli.Example{
 		{Command: "build -o dist", Description: "write the site into the folder dist"},
 		{Command: "build -single glassraft.html", Description: "write one file that opens without a server"},
+		{Command: "build -single demo.html -open first-election", Description: "write such a file that opens a lesson"},
 	},
-	FlagGroups: []cli.FlagGroup{{Names: []string{"o", "single"}}},
+	FlagGroups: []cli.FlagGroup{{Names: []string{"o", "single", "open"}}},
 	Prepare:    prepareBuild,
 }
 
@@ -26,6 +27,7 @@ func prepareBuild(flags *flag.FlagSet) cli.RunFunc {
 	quality := flags.Int("brotli", defaultQuality(),
 		fmt.Sprintf("brotli `quality`, 0 to %d; %d takes minutes and makes the files a tenth smaller", site.BrotliMax, site.BrotliMax))
 	single := flags.String("single", "", "instead of a folder, write the whole web app as one HTML `file` that opens without a server")
+	open := flags.String("open", "", "with -single, the `file` of a lesson, a challenge or a run that the page opens")
 	return func(ctx context.Context, _ []string, stdout, _ io.Writer) error {
 		if *quality < 0 || *quality > site.BrotliMax {
 			return cli.UsageError("-brotli %d: want 0 to %d", *quality, site.BrotliMax)
@@ -33,8 +35,15 @@ func prepareBuild(flags *flag.FlagSet) cli.RunFunc {
 		if *dir == "" {
 			return cli.UsageError("-o is empty: want a folder")
 		}
+		if *open != "" && *single == "" {
+			return cli.UsageError("-open needs -single, as in: -single demo.html -open %s", *open)
+		}
 		if *single != "" {
-			size, err := writeSingleFile(ctx, *single)
+			opened, err := readOpened(ctx, *open)
+			if err != nil {
+				return err
+			}
+			size, err := writeSingleFile(ctx, *single, opened)
 			if err == nil {
 				fmt.Fprintf(stdout, "%s: %d bytes\n", *single, size)
 			}

@@ -42,6 +42,7 @@ func TestRunWithoutWork(t *testing.T) {
 		{"a flag that is no number", []string{"build", "-brotli", "best"}, cli.StatusUsage, "", `invalid value "best" for flag -brotli`},
 		{"a quality too high", []string{"build", "-brotli", "12"}, cli.StatusUsage, "", "glassraft build: -brotli 12: want 0 to 11"},
 		{"no folder", []string{"build", "-o", ""}, cli.StatusUsage, "", "glassraft build: -o is empty: want a folder"},
+		{"a file to open without a page", []string{"build", "-open", "a.txt"}, cli.StatusUsage, "", "glassraft build: -open needs -single"},
 		{"too much", []string{"serve", "now"}, cli.StatusUsage, "", `glassraft serve: unexpected argument "now"`},
 		{"no port", []string{"serve", "-addr", "localhost"}, cli.StatusUsage, "", `glassraft serve: -addr "localhost": want host:port`},
 		{"no such port", []string{"serve", "-addr", "127.0.0.1:99999"}, cli.StatusFailed, "", "glassraft serve: -addr 127.0.0.1:99999: "},

@@ -51,13 +51,13 @@ func writeSite(ctx context.Context, dir string, quality int) (site.Report, error
 }
 
 // writeSingleFile writes the page into a single file and returns its size in bytes.
-func writeSingleFile(ctx context.Context, file string) (size int, err error) {
+func writeSingleFile(ctx context.Context, file string, opened site.Opened) (size int, err error) {
 	if embeddedSite != nil {
-		return embeddedSite.Single(file)
+		return embeddedSite.Single(file, opened)
 	}
 	root, err := site.Root(ctx)
 	if err != nil {
 		return 0, err
 	}
-	return site.Single(ctx, file, root)
+	return site.Single(ctx, file, root, opened)
 }

@@ -19,7 +19,7 @@ func TestSingleRefusesAForeignFile(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	filetest.Write(t, dir, "page.html", "<!doctype html><p>My page.")
-	_, err := site.Single(t.Context(), filepath.Join(dir, "page.html"), ".")
+	_, err := site.Single(t.Context(), filepath.Join(dir, "page.html"), ".", site.Opened{})
 	require.ErrorContains(t, err, "page.html was not written by an earlier build")
 	require.Equal(t, "<!doctype html><p>My page.", string(filetest.Read(t, dir, "page.html")))
 }
@@ -31,12 +31,13 @@ func TestSingleFromAnArchive(t *testing.T) {
 	require.NoError(t, err)
 	dir := t.TempDir()
 	for range 2 { // The second time, it replaces its own file.
-		size, err := archive.Single(filepath.Join(dir, "page.html"))
+		size, err := archive.Single(filepath.Join(dir, "page.html"), site.Opened{Name: `"<a>.txt`, Content: "</script>"})
 		require.NoError(t, err)
 		require.Len(t, filetest.Read(t, dir, "page.html"), size)
 	}
 	page := string(filetest.Read(t, dir, "page.html"))
 	require.True(t, strings.Contains(page, string(sitetest.Shared(t).Read(t, "licences.txt"))), "the licences are not there as plain text")
+	require.True(t, strings.Contains(page, `id="opened-file" data-name="&#34;&lt;a&gt;.txt">PC9zY3JpcHQ+</script>`), "the opened file stays text")
 	require.False(t, strings.Contains(page, `href="questions.html"`), "the link would lead nowhere")
 	for _, name := range slices.Concat([]string{"offline.js", "embed.html", "player.js"}, lists, dist.DocPageNames) {
 		require.False(t, strings.Contains(page, `data-file="`+name+`"`), name)
@@ -46,6 +47,6 @@ func TestSingleFromAnArchive(t *testing.T) {
 	}
 
 	filetest.Write(t, dir, "page.html", "mine")
-	_, err = archive.Single(filepath.Join(dir, "page.html"))
+	_, err = archive.Single(filepath.Join(dir, "page.html"), site.Opened{})
 	require.ErrorContains(t, err, "page.html was not written by an earlier build")
 }

@@ -25,7 +25,8 @@ if (config.preload !== undefined && location.protocol !== "file:" && typeof WebA
   globalThis.glassraftPageCheck = checkCachedPage(); // It starts here, because an update may have deleted boot.js.
 }
 
-if (top !== self || location.hash.length > 1 || isReturningVisitor()) {
+const opensSomething = location.hash.length > 1 || document.getElementById("opened-file") !== null;
+if (top !== self || opensSomething || isReturningVisitor()) {
   hideHomePage();
 }
 holdClicks();

@@ -118,7 +118,7 @@ func (a *Archive) Write(ctx context.Context, dir string, quality int) (dist.Repo
 }
 
 // Single writes the archived site into one HTML file, as site.Single does.
-func (a *Archive) Single(file string) (size int, err error) {
+func (a *Archive) Single(file string, opened single.Opened) (size int, err error) {
 	if err := single.CheckTarget(file); err != nil {
 		return 0, err
 	}
@@ -126,7 +126,7 @@ func (a *Archive) Single(file string) (size int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	return single.Write(file, a.report, contents)
+	return single.Write(file, a.report, contents, opened)
 }
 
 // files returns the site's files in all variants.

@@ -96,3 +96,18 @@ func TestLearnContinuesTheLatestLesson(t *testing.T) {
 	x.Act(action.GoToFreePlay)
 	require.Equal(t, "snapshot", b.Open(t, "", "course").Course.Path().Next.Name)
 }
+
+func TestAPageOpensItsOwnFileUnlessItHasALinkOrARun(t *testing.T) {
+	t.Parallel()
+	withFile := func(s *app.Start) {
+		s.Visit.Home, s.Visit.ReducedMotion = true, true
+		s.Visit.File, s.Visit.FileName = []byte(pagetest.QuizLesson), "quiz.txt"
+	}
+	b := pagetest.NewBrowser()
+	require.Equal(t, "first-election", b.Open(t, "", "lesson.first-election.2", withFile).Lessons.Player().Lesson)
+	x := b.Open(t, "", "", withFile)
+	require.Equal(t, pagetest.QuizLesson, x.Lessons.Player().Text())
+	x.Act(action.LessonNext)
+	x.Close()
+	require.Equal(t, 2, b.Open(t, x.Run, "", withFile).Lessons.Player().Step(), "after a reload")
+}

@@ -4,5 +4,5 @@
 // web/src/single-file.js finds them. The Content-Security-Policy allows the inline scripts and styles by their hashes.
 //
 //	err := single.CheckTarget("glassraft.html")
-//	size, err := single.Write("glassraft.html", report, contents)
+//	size, err := single.Write("glassraft.html", report, contents, single.Opened{})
 package single

@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"html"
 	"io/fs"
 	"regexp"
 	"slices"
@@ -33,10 +34,24 @@ var (
 	scriptTag       = regexp.MustCompile(` *<script (defer )?src="([^"]*)"([^>]*)></script>\n`)
 )
 
+// Opened is a script or a saved run that the page opens instead of its home page. The zero value stands for none.
+type Opened struct{ Name, Content string }
+
+// element returns the element in which wasm/startup.go finds the file, or "" if there is no file.
+func (o Opened) element() string {
+	if o.Content == "" {
+		return ""
+	}
+	const format = `<script type="text/plain" id="opened-file" data-name="%s">%s</script>` + "\n"
+	return fmt.Sprintf(format, html.EscapeString(o.Name), base64.StdEncoding.EncodeToString([]byte(o.Content)))
+}
+
 // Write writes a site into one HTML file, and returns the file's size in bytes. Call [CheckTarget] first.
-func Write(file string, report dist.Report, contents dist.Contents) (size int, err error) {
+func Write(file string, report dist.Report, contents dist.Contents, opened Opened) (size int, err error) {
 	page, err := render(report, contents)
 	if err == nil {
+		// The element must precede preload.js, which hides the home page if it finds it.
+		page = bytes.Replace(page, []byte("<title>"), []byte(opened.element()+"<title>"), 1)
 		err = dist.WriteAtomically(file, page)
 	}
 	if err != nil {

@@ -1,0 +1,82 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+
+	"glassraft/core/challenge"
+	"glassraft/core/script"
+	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/glassraft/internal/scriptfile"
+	"glassraft/tools/site"
+	"glassraft/wasm/mode/lesson/lint"
+	"glassraft/wasm/mode/lesson/player"
+)
+
+// readOpened reads the file for build -open, and returns an error unless it plays. name may be "".
+func readOpened(ctx context.Context, name string) (site.Opened, error) {
+	if name == "" {
+		return site.Opened{}, nil
+	}
+	text, err := scriptfile.ReadText(ctx, name, os.Stdin)
+	if err != nil {
+		return site.Opened{}, err
+	}
+	opened := site.Opened{Name: filepath.Base(name)}
+	err = cli.RunInterruptibly(ctx, name, func() (err error) {
+		if opened.Content, err = playForOthers(ctx, text); err != nil {
+			return scriptfile.ErrorIn(name, err)
+		}
+		return nil
+	})
+	if err != nil {
+		return site.Opened{}, err
+	}
+	return opened, nil
+}
+
+// playForOthers plays a script or a saved run, and returns as much of it as a link would contain.
+func playForOthers(ctx context.Context, text string) (string, error) {
+	if script.IsSaved([]byte(text)) {
+		_, err := script.Load([]byte(text), nil)
+		return text, err
+	}
+	f, err := script.Parse(text)
+	if err != nil {
+		return "", err
+	}
+	if challenge.Is(f) {
+		c, err := challenge.Of(f)
+		if err != nil || c.Result != nil {
+			return text, err
+		}
+		return c.Text(), nil
+	}
+	if len(f.StepNames()) > 0 {
+		for _, finding := range lint.Check(ctx, f, lint.QuickStatesMax) {
+			if !finding.IsNote && !finding.IsStyle {
+				return "", script.LineError{Line: finding.Line, Err: errors.New(finding.Text)}
+			}
+		}
+	}
+	return text, playAsThePage(text)
+}
+
+// playAsThePage plays a script step by step, within the page's limits.
+func playAsThePage(text string) error {
+	p, err := player.New("", text)
+	for err == nil && p.Cursor() < p.Len() {
+		next := p.Cursor() + 1
+		if p.HasLesson() {
+			next = p.CursorAtNextStep()
+		}
+		err = p.RunTo(next, func() {})
+		if lines := p.DifferingLines(); err == nil && len(lines) > 0 {
+			err = script.LineError{Line: lines[0], Err: cmp.Or(p.Err(), errors.New("the output differs"))}
+		}
+	}
+	return err
+}

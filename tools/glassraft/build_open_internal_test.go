@@ -1,0 +1,70 @@
+package main
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/script"
+	"glassraft/tools/glassraft/internal/cli"
+)
+
+const (
+	elected      = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"
+	ownChallenge = elected + "challenge Crash S2.\nreach S2 is down | not S2.up\nallow crash any\n"
+)
+
+func fileWith(t *testing.T, text string) string {
+	file := filepath.Join(t.TempDir(), "mine.txt")
+	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
+	return file
+}
+
+func savedElection(t *testing.T) string {
+	f, err := script.Parse(elected)
+	require.NoError(t, err)
+	r, err := script.NewRunner(f)
+	require.NoError(t, err)
+	r.Run()
+	return string(script.Save(r.History()))
+}
+
+func TestBuildRefusesToOpenAFileThatDoesNotPlay(t *testing.T) {
+	t.Parallel()
+	saved := savedElection(t)
+	for text, want := range map[string]string{
+		"":                                     "mine.txt is empty",
+		"\x00\x01\x02\xff":                     "binary data",
+		elected + "crsh 1\n":                   "mine.txt:5: unknown command",
+		elected + "restart 1\nheal\n":          "mine.txt:5: ",
+		elected + "say A.\nexpect leader = S2": "mine.txt:6: ",
+		elected + "say A.\ntry B?\n  - C | up = 3\n    crash 1\n  - D\n    crash 2\nsay E.\n": `mine.txt:7: option "C"`,
+		elected + "log-level none\nrun for 200s\nsay A.\n":                                    "the limit for running in one go",
+		ownChallenge + "restart 1\n":                                                          "mine.txt:8: ",
+		saved[:len(saved)/2]:                                                                  "mine.txt: ",
+	} {
+		page := filepath.Join(t.TempDir(), "demo.html")
+		var errs strings.Builder
+		status := program.Run(t.Context(), []string{"build", "-single", page, "-open", fileWith(t, text)}, io.Discard, &errs)
+		require.Equal(t, cli.StatusUsage, status, text)
+		require.Contains(t, errs.String(), want, text)
+		require.NoFileExists(t, page)
+	}
+}
+
+func TestBuildOpensWhatALinkWouldContain(t *testing.T) {
+	t.Parallel()
+	for _, text := range []string{elected, elected + "say S1 leads.\ncrash 1\nsay It is down.\n", savedElection(t)} {
+		opened, err := readOpened(t.Context(), fileWith(t, text))
+		require.NoError(t, err)
+		require.Equal(t, []string{"mine.txt", text}, []string{opened.Name, opened.Content})
+	}
+	opened, err := readOpened(t.Context(), fileWith(t, ownChallenge+"# Too easy?\nsolution\n  crash 2\n"))
+	require.NoError(t, err)
+	require.Contains(t, opened.Content, "challenge Crash S2.")
+	require.NotRegexp(t, "solution|easy", opened.Content)
+}
