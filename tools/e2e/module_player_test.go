@@ -7,13 +7,13 @@ func TestEmbedScriptAnswersAndInformsItsParent(t *testing.T) {
 	runModuleTests(t, `
 		const [ready, changes, page] = [Promise.withResolvers(), new EventTarget(), document.implementation.createHTMLDocument()];
 		const parent = { postMessage: ({ glassraft, ...message }) => log(...Object.values(message).flatMap((value) => (value instanceof Object ? Object.values(value) : value))) };
-		let challenge = null;
+		let challenge = null, linkError = "";
 		const move = (fields) => (challenge = { name: "", title: "C", code: "c", moves: 1, solved: false, result: "r", link: "k", ...fields }, fire(changes, "challenge"));
 		let lesson = { name: "l", title: "T", step: 1, steps: 2, ended: false };
 		const start = (fakes) => (load("embed.js", {
 			parent, location: { hash: "" }, document: page, setInterval: () => "timer", clearInterval: spy("stop"),
 			glassraft: {
-				ready: ready.promise, lesson: () => lesson, challenge: () => challenge,
+				ready: ready.promise, lesson: () => lesson, challenge: () => challenge, linkError: () => linkError,
 				on: (type, listener) => changes.addEventListener(type, () => listener(type === "lesson" ? lesson : challenge)),
 				...Object.fromEntries(["step", "back", "lessonNext", "lessonAdvance", "lessonBack", "play", "pause"].map((name) => [name, spy(name + "()")])),
 			},
@@ -24,6 +24,7 @@ func TestEmbedScriptAnswersAndInformsItsParent(t *testing.T) {
 		const call = async (...calls) => { for (const call of calls) await send({ id: 7, call }); };
 		const change = (fields) => (Object.assign(lesson, fields), fire(changes, "lesson"), settle());`, []moduleTest{
 		{"a start", `ready.resolve(); await start()`, "loading | stop timer | ready l T 1 2 false"},
+		{"a broken link", `lesson = null; linkError = "cut"; ready.resolve(); await start()`, "loading | stop timer | ready   0 0 true | error cut"},
 		{"no frame", `ready.resolve(); await start({ window: parent })`, ""},
 		{"a failure", `await start(); ready.reject(new Error("why")); await settle(); await call("play")`, "loading | stop timer | error why | 7 why"},
 		{

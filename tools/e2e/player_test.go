@@ -201,6 +201,8 @@ func TestPlayerInAPageOfItsOwn(t *testing.T) {
 
 	evaluate[any](p, `player.setAttribute("lesson", "no-such-lesson")`)
 	p.WaitUntil(t, `heard.at(-1) === 'error there is no lesson "no-such-lesson"'`)
+	evaluate[any](p, `player.setAttribute("link", "https://example.org/#lesson1.1.900.q1YqzkhMUbJS")`)
+	p.WaitUntil(t, `heard.at(-1).startsWith("error this link cannot be opened")`)
 	require.Empty(t, p.ConsoleErrors())
 }
 

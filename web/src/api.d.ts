@@ -28,6 +28,8 @@ interface Glassraft {
   lessonBack(): void;
   /** Returns how the open challenge stands, or null if none is open. */
   challenge(): ChallengeState | null;
+  /** Returns why the link with which the page started didn't open, or "" if it did or there was none. */
+  linkError(): string;
   /** Makes a move in the open challenge. It is written as in a solution, such as "deliver 1>2". */
   move(move: string): void;
   play(): void;
