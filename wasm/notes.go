@@ -12,32 +12,38 @@ import (
 
 // notesWindow is the connection to the window with the speaker's notes.
 type notesWindow struct {
-	channel js.Value
-	open    bool // the notes window has announced itself
-	sent    lesson.Notes
+	window js.Value // undefined until the window has asked for the notes
+	sent   lesson.Notes
 }
 
-// listenToNotesWindow listens for the window with the speaker's notes to announce itself, and for the keys that it
-// forwards.
+// listenToNotesWindow answers the window with the speaker's notes that this tab has opened. That window keeps asking for
+// the notes, so it finds the page again after a reload. It also passes its keys on.
 func (p *page) listenToNotesWindow() {
-	p.notes.channel = js.Global().Get("BroadcastChannel").New("glassraft.notes")
-	p.notes.channel.Call("addEventListener", "message", p.guardedFunc(func(args []js.Value) {
-		switch data := args[0].Get("data"); data.Type() {
-		case js.TypeString: // The notes window sends a string when it opens.
-			p.notes.open, p.notes.sent = true, lesson.Notes{}
-			p.sendNotes()
-		case js.TypeObject:
-			// Ignore the notes that other tabs send on this channel.
-			if key := data.Get("key"); key.Type() == js.TypeString {
-				p.update(app.Key{Key: key.String()})
-			}
+	p.on(js.Global(), "message", func(e *event) {
+		message := e.Underlying()
+		data := message.Get("data")
+		isOurs := message.Get("origin").Equal(js.Global().Get("origin")) && data.Type() == js.TypeObject
+		if !isOurs || !data.Get("speakersNotes").Truthy() {
+			return
 		}
-	}))
+		p.notes = notesWindow{window: message.Get("source")}
+		if p.pending != nil { // The draw after the pending update sends the notes.
+			return
+		}
+		p.sendNotes()
+		if key := data.Get("key"); key.Type() == js.TypeString {
+			name := key.String()
+			if letter, isLetter := shortcutLetter(name, data.Get("code").String()); isLetter {
+				name = letter
+			}
+			p.update(app.Key{Key: p.model.Lessons.KeyFromNotes(name)})
+		}
+	})
 }
 
 // sendNotes sends the speaker's notes to their window if they have changed.
 func (p *page) sendNotes() {
-	if !p.notes.open {
+	if !p.notes.window.Truthy() {
 		return
 	}
 	now := p.model.Lessons.Notes(p.model.Cards.Description())
@@ -45,7 +51,7 @@ func (p *page) sendNotes() {
 		return
 	}
 	p.notes.sent = now
-	p.notes.channel.Call("postMessage", map[string]any{
+	p.notes.window.Call("postMessage", map[string]any{
 		"where": say.Shown(now.Where), "now": say.Shown(now.Now), "notes": say.Shown(now.Notes), "next": say.Shown(now.Next),
-	})
+	}, "/") // "/" stands for this page's origin.
 }

@@ -48,22 +48,27 @@ func TestLanguageIsMatchedAndLoaded(t *testing.T) {
 func TestNotesShowTextsAndPassKeysOn(t *testing.T) {
 	t.Parallel()
 	runModuleTests(t, `
-		document.body.innerHTML = '<p id="where">-</p><p id="now"></p><p id="notes"></p><p id="next"></p>';
-		const [channel, page] = [{ ...listeners(), postMessage: log }, { ...listeners(), getElementById: (id) => $("#" + id) }];
-		load("notes.js", { document: page, BroadcastChannel: function () { return channel; }, "./translate.js": { loadTranslation: spy("translate", Promise.resolve()) } });
-		const show = (data) => (fire(channel, "message", { data }), log(document.body.textContent));
+		document.body.innerHTML = '<p id="lost" hidden></p><p id="where">-</p><p id="now"></p><p id="notes"></p><p id="next"></p>';
+		const [opener, page] = [{ closed: false, postMessage: ({ key }) => log(key ?? "ask") }, { ...listeners(), getElementById: (id) => $("#" + id) }];
+		let tick;
+		load("notes.js", {
+			document: page, window: { opener }, location: { origin: "here" }, setInterval: (run) => (tick = run),
+			"./translate.js": { loadTranslation: () => Promise.resolve() }, "./login.js": { removeLoginParameter: () => {} },
+		});
+		const notes = { where: "a", now: "b", notes: "c", next: "d" };
+		const show = (message) => (fire(fakeWindow, "message", { source: opener, origin: "here", data: notes, ...message }), log(document.body.textContent));
+		const wait = () => (tick(), $("#lost").hidden || log("lost"));
 		const press = (key, modifier) => fire(page, "keydown", { key, [modifier]: true }) && log("default");`, []moduleTest{
-		{"notes", `show({ where: "a", now: "b", notes: "c", next: "d" })`, "translate | here | abcd"},
-		{"messages of another such window", `show("here"); show({ key: " " })`, "translate | here | - | -"},
-		{"a key of a clicker does not scroll", `press("PageDown")`, "translate | here | {key:PageDown}"},
-		{
-			"B with Caps Lock, in Russian, and Dvorak's X in its place", `for (const key of ["B", "и", "x"]) fire(page, "keydown", { key, code: "KeyB" })`,
-			"translate | here | {key:Blank} | {key:Blank}",
-		},
-		{"another key", `press("ArrowDown")`, "translate | here | default"},
+		{"notes", `show({})`, "ask | abcd"},
+		{"another tab, another site, another message", `show({ source: {} }); show({ origin: "there" }); show({ data: null })`, "ask | - | - | -"},
+		{"a tab that stops answering and returns", `wait(); wait(); wait(); show({}); wait()`, "ask | ask | ask | ask | lost | abcd | ask"},
+		{"a tab that is closed", `opener.closed = true; wait()`, "ask | ask | lost"},
+		{"a key of a clicker does not scroll", `press("PageDown")`, "ask | PageDown"},
+		{"letters", `press("b"); press("B", "shiftKey"); press("и")`, "ask | b | B | и"},
+		{"another key", `press("ArrowDown")`, "ask | default"},
 		{
 			"shortcuts of the browser", `for (const held of ["altKey", "ctrlKey", "metaKey", "shiftKey"]) press("ArrowLeft", held)`,
-			"translate | here | default | default | default | default",
+			"ask | default | default | default | default",
 		},
 	})
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
-	"glassraft/tools/e2e"
 	"glassraft/wasm/app/link"
 )
 
@@ -243,32 +242,38 @@ func TestSlowEveryLogIsVisibleWhenPresentedOrEmbedded(t *testing.T) {
 	require.GreaterOrEqual(t, evaluate[float64](back, "parseFloat(getComputedStyle("+query(testID("lesson-say"))+").fontSize)"), 27.0, "for the back row")
 }
 
-// A clicker works in whichever of the two windows the teacher clicked last.
-func TestTheSpeakersWindowPassesTheKeysOfSlidesOn(t *testing.T) {
+// The notes belong to one tab. A clicker works in whichever of the two windows the teacher clicked last.
+func TestTheSpeakersWindowFollowsItsTabAndPassesKeysOn(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, "first-election.1", 1280, 720)
-	notes := p.NewSibling(t)
-	notes.Navigate(t, notes.URL+"notes.html")
+	other := &page{p.NewSibling(t), t}
+	other.Navigate(t, other.URL+"#lesson.a-write.1")
+	other.waitText("lesson-step", "step 1 of")
+	p.menu("notes")
+	const notes = `open("", "glassraft-notes")`
 	at := func(step string) {
-		notes.WaitUntil(t, `document.querySelector('[data-testid="notes-where"]').textContent.includes("`+step+`")`)
+		p.WaitUntil(t, notes+`.document.querySelector("#where")?.textContent.includes("The first election: `+step+`")`)
+	}
+	press := func(key string) {
+		evaluate[bool](p, notes+`.document.dispatchEvent(new KeyboardEvent("keydown", { key: "`+key+`", code: "" }))`)
 	}
 	at("step 1 of")
-	for _, press := range []struct{ key, step string }{
-		{kb.PageDown, "step 2 of"}, {kb.PageUp, "step 1 of"}, {kb.ArrowRight, "step 2 of"}, {kb.ArrowLeft, "step 1 of"}, {" ", "step 2 of"},
+	for _, row := range []struct{ key, step string }{
+		{"PageDown", "step 2 of"}, {"PageUp", "step 1 of"}, {"ArrowRight", "step 2 of"}, {"ArrowLeft", "step 1 of"}, {" ", "step 2 of"},
 	} {
-		notes.SendKeys(t, press.key, 0)
-		at(press.step)
+		press(row.key)
+		at(row.step)
 	}
+	require.Contains(t, other.text("lesson-step"), "step 1 of")
 
-	e2e.Evaluate[any](t, notes, `(() => {
-		globalThis.sent = [];
-		globalThis.listener = new BroadcastChannel("glassraft.notes");
-		listener.onmessage = ({ data }) => data.key && sent.push(data.key);
-	})()`)
-	notes.SendKeys(t, ".", 0)
-	notes.SendKeys(t, "b", 0)
-	notes.WaitUntil(t, "sent.length === 2")
-	require.Equal(t, []string{"Blank", "Blank"}, e2e.Evaluate[[]string](t, notes, "sent"), "a clicker's keys for a black screen")
+	p.reload()
+	p.call("lessonNext()")
+	at("step 3 of")
+
+	p.openLesson("first-election.6")
+	at("step 6 of")
+	press("B")
+	at("step 7 of")
 }
 
 func TestSlowAPresentedSentenceKeepsClearOfTheListsOfVoters(t *testing.T) {

@@ -1,5 +1,6 @@
-// notes.js is the entry point of notes.html, the window with the speaker's notes. It talks to the page on the projector
-// (wasm/notes.go) over a BroadcastChannel. A clicker sends its keys to the window that has the focus, so this one passes them on.
+// notes.js is the entry point of notes.html, the window with the speaker's notes. It talks only to the tab that opened it
+// (wasm/notes.go), which stays its opener across a reload of either. A clicker sends its keys to the window that has the focus,
+// so this one passes them on.
 
 import { removeLoginParameter } from "./login.js";
 import { loadTranslation } from "./translate.js";
@@ -11,41 +12,57 @@ removeLoginParameter();
  * @typedef {object} Notes
  * @property {string} where the position in the lesson or the run
  * @property {string} now the current step, or the last event
- * @property {string} notes the speaker's notes on the next step
+ * @property {string} notes the speaker's notes on the current step
  * @property {string} next the text of the next step
- */
-
-/**
- * A message on the channel: the page's notes, "here", with which a window that has just opened asks for them, or a key that was
- * pressed in that window.
- * @typedef {Notes | "here" | {key: string}} NotesMessage
  */
 
 loadTranslation().catch(() => {}); // The main window reports a missing translation.
 
-const channel = new BroadcastChannel("glassraft.notes");
-const clickerKeys = new Set(["PageDown", "PageUp", " ", "ArrowRight", "ArrowLeft"]);
-channel.addEventListener("message", (/** @type {MessageEvent<NotesMessage>} */ { data }) => {
-  if (typeof data !== "object" || !("where" in data)) {
-    return;
-  }
-  for (const name of /** @type {const} */ (["where", "now", "notes", "next"])) {
-    /** @type {HTMLElement} */ (document.getElementById(name)).textContent = data[name];
-  }
-});
+const askEveryMs = 1000;
+const unansweredMax = 3; // Counting requests instead of time allows for browsers that slow down the timers of a hidden window.
+const clickerKeys = new Set(["PageDown", "PageUp", "ArrowRight", "ArrowLeft"]);
+let unanswered = 0;
+
+/** @param {string} id */
+const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+/** @type {{readonly opener: Window | null}} */
+const notesWindow = window;
+const tab = () => notesWindow.opener;
 
 /**
- * Reports whether a key asks for a black screen. Clickers send "." or B, which may arrive in upper case, or as a letter of
- * another script (see shortcutLetter in wasm/keyboard.go).
- * @param {KeyboardEvent} event
+ * Asks the tab for its notes, and passes a key on if there is one.
+ * @param {{key?: string, code?: string}} press
  */
-const isBlankKey = ({ key, code }) => /^[.b]$/i.test(key) || (code === "KeyB" && /[^\p{sc=Latin}\p{sc=Common}]/u.test(key));
+const send = (press) => tab()?.postMessage({ speakersNotes: true, ...press }, "/");
 
-document.addEventListener("keydown", (event) => {
-  if ((clickerKeys.has(event.key) || isBlankKey(event)) && !event.altKey && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
-    event.preventDefault(); // These keys would scroll the notes.
-    // On the page, "." and B can also repeat an action or answer a question.
-    channel.postMessage({ key: isBlankKey(event) ? "Blank" : event.key });
+const ask = () => {
+  element("lost").hidden = tab()?.closed === false && unanswered < unansweredMax;
+  unanswered++;
+  send({});
+};
+
+addEventListener("message", (/** @type {MessageEvent<Notes | null>} */ { source, origin, data }) => {
+  if (source !== tab() || origin !== location.origin || typeof data?.where !== "string") {
+    return;
+  }
+  unanswered = 0;
+  element("lost").hidden = true;
+  for (const name of /** @type {const} */ (["where", "now", "notes", "next"])) {
+    if (element(name).textContent !== data[name]) { // Replacing a text would deselect it.
+      element(name).textContent = data[name];
+    }
   }
 });
-channel.postMessage("here");
+
+document.addEventListener("keydown", (event) => {
+  const { key, code } = event;
+  const isPassedOn = key.length === 1 || (clickerKeys.has(key) && !event.shiftKey);
+  if (isPassedOn && !event.altKey && !event.ctrlKey && !event.metaKey) {
+    event.preventDefault(); // These keys would scroll the notes.
+    send({ key, code });
+  }
+});
+
+setInterval(ask, askEveryMs);
+ask();

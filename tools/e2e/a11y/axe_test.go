@@ -72,17 +72,18 @@ func TestLessonsMeetWCAG(t *testing.T) {
 	}
 }
 
-// TestSpeakerNotesMeetWCAG checks the window with the speaker's notes while
+// TestSpeakerNotesMeetWCAG checks the window with the speaker's notes, both without a tab and while
 // another window shows the lesson.
 func TestSpeakerNotesMeetWCAG(t *testing.T) {
 	t.Parallel()
-	projector := openPage(t, screens[0], "light")
-	e2e.Evaluate[bool](t, projector, inPage(`location.hash = "lesson.one-copy.3"; await seen("lesson-step", "step 3 of ");`))
 	for _, screen := range screens {
 		t.Run(screen.name, func(t *testing.T) {
-			notes := projector.NewSibling(t)
+			notes := harness.NewTab(t, nil)
 			emulate(t, notes, screen, "light")
 			notes.Navigate(t, notes.URL+"notes.html")
+			notes.WaitUntil(t, `!document.querySelector('[data-testid="notes-lost"]').hidden`)
+			auditBothSchemes(t, notes)
+			e2e.Evaluate[any](t, notes, `void (window.opener = open("index.html#lesson.one-copy.3", "", "width=900,height=700"))`)
 			notes.WaitUntil(t, `document.querySelector('[data-testid="notes-where"]').textContent.includes("step 3 of ")`)
 			auditBothSchemes(t, notes)
 		})

@@ -18,6 +18,9 @@ type Model struct {
 	TallPanel       bool // hide the card, to give the Story and Why tabs more room
 	Tools           bool // show the playback controls and the tabs even in a lesson
 
+	// BeforePresenting, if set, loads what the user is editing. If it fails, the presentation doesn't start.
+	BeforePresenting func() error
+
 	window *browser.Window
 }
 
@@ -63,7 +66,7 @@ func (m *Model) Actions() []action.Action {
 		{
 			ID: action.TogglePresenting, Label: "Present", Key: "Shift+P", Help: "Show only the cluster and one sentence, in large type, for a projector",
 			On: func() bool { return m.Presenting },
-			Do: action.Simple(func() { m.Presenting = !m.Presenting }),
+			Do: action.NoArg(m.togglePresenting),
 		},
 		{
 			ID: action.BlackScreen, Label: "Black screen", Key: "b", Help: "Make the screen black while presenting; any key brings the page back",
@@ -114,6 +117,14 @@ func (m *Model) switchTheme() {
 	} else {
 		m.Theme = themeSystem
 	}
+}
+
+func (m *Model) togglePresenting() error {
+	m.Presenting = !m.Presenting
+	if !m.Presenting || m.BeforePresenting == nil {
+		return nil
+	}
+	return m.BeforePresenting()
 }
 
 // StopPresenting turns presentation mode off.

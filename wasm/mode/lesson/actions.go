@@ -181,7 +181,7 @@ func (m *Model) scriptActions() []action.Action {
 		{
 			ID: action.ScriptRestart, Label: "Back to the script's beginning", Help: "Go back to where you opened the script; your changes stay on their own branch",
 			Enabled: m.IsOpen,
-			Do:      func(string) error { return m.GoToCommand(m.Player().InitialCursor()) },
+			Do:      action.NoArg(m.startOver),
 		},
 		{
 			ID: action.ReturnToScript, Label: "Return to the script", Help: "Go back to where you left the script; your own branch stays",
