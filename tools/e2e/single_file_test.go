@@ -127,3 +127,28 @@ func TestSlowSingleFileKeepsItsPolicy(t *testing.T) {
 	p.WaitUntil(t, `violations.includes("script-src-elem")`)
 	require.False(t, evaluate[bool](p, `"ran" in globalThis`))
 }
+
+func TestASinglePageOpensItsLesson(t *testing.T) {
+	t.Parallel()
+	_, err := startOnce()
+	require.NoError(t, err)
+	root, err := site.Root(t.Context())
+	require.NoError(t, err)
+	file := filepath.Join(t.TempDir(), "demo.html")
+	_, err = gocommand.Output(t.Context(), root, nil, "run", "./tools/glassraft", "build", "-single", file, "-open", "wasm/mode/lesson/testdata/options.txt")
+	require.NoError(t, err)
+
+	p := &page{started.NewTabAt(t, "file://"+filepath.ToSlash(file)), t}
+	reducedMotion(p)
+	p.Navigate(t, p.URL)
+	p.WaitReady(t)
+	p.waitText("lesson-step", "step 1 of 4")
+	p.press("lesson-next")
+	p.click(testID("lesson-option") + ":last-child")
+	p.waitText("lesson-why", "S1 still leads term 1")
+	p.press("lesson-next")
+	p.waitText("lesson-step", "step 2 of 4")
+	p.reload()
+	p.waitText("lesson-step", "step 2 of 4")
+	p.requireHealthy()
+}

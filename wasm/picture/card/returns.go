@@ -1,6 +1,7 @@
 package card
 
 import (
+	"slices"
 	"strings"
 
 	"glassraft/core"
@@ -30,35 +31,36 @@ func findReturns(h *history.History, start, end history.EventID) (returns []hist
 }
 
 // RestartTag returns a tag for a node in a lesson's step, which says that it has restarted, was frozen or has lost its
-// disk. It returns "" if none of these is relevant to the step.
-func (m *Model) RestartTag(n *view.Node) say.Text {
+// disk. It returns "" if none of these is relevant to the step. namesOptions reports whether the tag names options that
+// set the node apart.
+func (m *Model) RestartTag(n *view.Node) (tag say.Text, namesOptions bool) {
 	if !m.isCurrent() || !n.Up || n.Paused {
-		return ""
+		return "", false
 	}
-	var tag say.Text
 	for _, id := range m.stepStops.returns {
 		switch mark := m.session.History().Mark(id); {
 		case mark.Node != n.ID || id > m.at:
 		case mark.Kind == core.KindWipeDisk:
-			return "lost its disk" // Translators: a tag on a node.
+			return "lost its disk", false // Translators: a tag on a node.
 		case tag != "":
 		case mark.Kind == core.KindRestart:
-			tag = restartTag(m.session.History().Event(id).(core.Restart))
+			tag, namesOptions = restartTag(m.session.History().Event(id).(core.Restart), m.session.History().Cluster())
 		default:
 			tag = say.Text("was frozen") // Translators: a tag on a node that has just woken up.
 		}
 	}
-	return tag
+	return tag, namesOptions
 }
 
-// restartTag returns the tag for a restart, which names the options that it changed. It leaves them out if they switch
-// off a rule, because the picture has a separate note for that.
-func restartTag(e core.Restart) say.Text {
+// restartTag returns the tag for a restart, which names the options that it changed. It leaves them out if all nodes
+// have them or if they switch off a rule, because the page has a line for each of those.
+func restartTag(e core.Restart, c *core.Cluster) (tag say.Text, namesOptions bool) {
+	lacksThem := func(n *core.Node) bool { return e.Options.Of(n.Options()) != n.Options() }
 	options := strings.TrimSpace(e.Options.String())
-	if options == "" || strings.Contains(options, "without=") {
-		return "restarted" // Translators: a tag on a node.
+	if !slices.ContainsFunc(c.Nodes(), lacksThem) || strings.Contains(options, "without=") {
+		return "restarted", false // Translators: a tag on a node.
 	}
-	return say.Fill("restarted with {options}", say.Verbatim(options)) // Translators: a tag on a node.
+	return say.Fill("restarted with {options}", say.Verbatim(options)), true // Translators: a tag on a node.
 }
 
 // DecisionTag returns a tag for the card's node, with a fact that explains the decision but that the picture doesn't show:

@@ -118,7 +118,7 @@ func describeStops(h *history.History, all []*stop.Stop, moments *narration.Mome
 
 // isPreparation reports whether a stop is a minor action that scripts typically use to set up a scenario.
 func isPreparation(h *history.History, s *stop.Stop) bool {
-	small := []core.EventKind{core.KindDrop, core.KindSetTimeout, core.KindSetLink}
+	small := []core.EventKind{core.KindDrop, core.KindSetTimeout, core.KindSetLink, core.KindSetOptions}
 	return s.MainChange.Kind == stop.Action && slices.Contains(small, h.Mark(s.MainChange.Event).Kind)
 }
 
