@@ -63,13 +63,19 @@ func isSlip(typed, meant string, d int) bool {
 		return false
 	case slices.Equal(slices.Sorted(slices.Values([]byte(typed))), slices.Sorted(slices.Values([]byte(meant)))):
 		return true
-	case typed[0] != meant[0]: // "unapplied" isn't "applied".
-		return false
-	case d == 1: // "lost" isn't "last".
-		return len(typed) != len(meant) || len(meant) > 4
+	case d == 1:
+		isOtherForm := typed[0] == meant[0] && len(typed) != len(meant) // such as a plural
+		return isOtherForm || !slices.Contains(otherWords, typed)
 	}
-	return min(len(typed), len(meant)) >= 8 // "learner" isn't "leader".
+	// "unapplied" isn't "applied", and "learner" isn't "leader".
+	return typed[0] == meant[0] && min(len(typed), len(meant)) >= 8
 }
+
+// otherWords lists words of the manual and the lessons that differ from a legal name in one letter, but mean something
+// else. Spelling alone can't tell "lost" for "last" from a typo such as "heel" for "heal".
+var otherWords = strings.Fields(`
+	ack batch block catch cause dead each end fast gain head header hear lag lead line list lock lost note now out past
+	patch pick plan point put reader real rest rule same save seen send set slow stop task teach text watch wide`)
 
 // Clip shortens user input so that it can be quoted in an error message.
 func Clip(word string) string {

@@ -62,3 +62,21 @@ func TestADifferentWordIsNotAMisspelling(t *testing.T) {
 		require.False(t, found, name)
 	}
 }
+
+func TestAnySlipOfOneLetterGetsItsSuggestion(t *testing.T) {
+	t.Parallel()
+	for _, meant := range []string{"heal", "term", "tick", "crash", "cut", "commit", "role"} {
+		typos := []string{"z" + meant}
+		for i := range meant {
+			typos = append(typos, meant[:i]+"z"+meant[i+1:])
+		}
+		for _, typed := range typos {
+			best, _ := Nearest(typed, []string{meant})
+			require.Equal(t, meant, best, typed)
+		}
+	}
+	for typed, meant := range map[string]string{"heel": "heal", "tern": "term", "tock": "tick", "vrash": "crash", "estart": "restart"} {
+		best, _ := Nearest(typed, []string{"heal", "read", "term", "tick", "crash", "restart"})
+		require.Equal(t, meant, best, typed)
+	}
+}
