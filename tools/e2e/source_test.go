@@ -78,3 +78,28 @@ func TestSlowSourceOpensAtTheLineBehindAStuckWrite(t *testing.T) {
 		})
 	}
 }
+
+func TestSlowSourceOpensOnWholeRows(t *testing.T) {
+	t.Parallel()
+	const cutRows = `[".source-tab", ".source-listing", ".source-tree"].flatMap((selector) => {
+		const frame = document.querySelector(selector), edge = frame.getBoundingClientRect().top;
+		const rows = selector === ".source-tab" ? ".source-header, .source-stop, .source-heading" : "[data-line], [role=treeitem]";
+		return [...frame.querySelectorAll(rows)].filter((row) => {
+			const { top, bottom } = row.getBoundingClientRect();
+			return top < edge - 2 && bottom > edge + 2;
+		}).map((row) => row.textContent);
+	})`
+	p := openPage(t, viewport(1280, 720))
+	for _, command := range []string{"run until leader != none", "run for 100ms", "campaign 3"} {
+		p.callText("do", command)
+	}
+	for range 5 {
+		p.press("next")
+		p.waitUntilStill()
+		p.key("v")
+		p.WaitUntil(t, query(`.source-lines [aria-current="step"]`)+" !== null")
+		p.waitForFrames(3)
+		require.Empty(t, evaluate[[]string](p, cutRows), p.text("stop-headline"))
+		p.key("v")
+	}
+}

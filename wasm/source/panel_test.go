@@ -341,3 +341,24 @@ func TestPanelSurvivesAnyUse(t *testing.T) {
 		}
 	}
 }
+
+func TestThePanelOpensAtTheDecisionAboutOneFollower(t *testing.T) {
+	const behind = "glassraft 1\nconfig inflight=1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 1\nstabilize 1 3\n"
+	for _, row := range []struct {
+		last     string
+		follower core.NodeID
+		want     string
+	}{
+		{"propose 1 set x 2", 2, "pr.IsPaused()"},
+		{"propose 1 set x 2", 3, "r.send("},
+		{"propose 1 set x 2\ndeliver-msgs drop=(2)\ntick-heartbeat 1\nprocess-ready 1\ndeliver-msgs 2\nprocess-ready 2\ndeliver-msgs 1", 2, "pr.Inflights.Full()"},
+	} {
+		u := newPanelUser(t, playStrictly(t, behind+row.last+"\n"))
+		v := u.viewOf(u.history.At())
+		v.Rule, v.Follower = "replicate", row.follower
+		u.show(v)
+		require.Contains(t, u.textOf(u.one("aria-current", "step")), row.want)
+		u.do(mirror.CommandRule, v.Rule)
+		require.Contains(t, u.textOf(u.one("aria-current", "step")), row.want, "the link from Why leads there too")
+	}
+}

@@ -121,6 +121,42 @@ const queueScrollAndFocus = (element, name) => {
     pageChanged = true;
   }
 };
+/**
+ * Returns how much of a row the upper edge of a frame hides, and how much it leaves. Both are 0 if it cuts no row.
+ * @param {Element} frame
+ * @param {Element} owner its data-rows attribute is the selector of the rows
+ */
+const cutRow = (frame, owner) => {
+  const edge = frame.getBoundingClientRect().top + frame.clientTop;
+  const boxes = [...owner.querySelectorAll(owner.getAttribute("data-rows") ?? "")].map((row) => row.getBoundingClientRect());
+  const cut = boxes.find(({ top, bottom }) => top < edge - 1 && bottom > edge + 1);
+  return cut === undefined ? { hidden: 0, left: 0 } : { hidden: edge - cut.top, left: cut.bottom - edge };
+};
+
+/**
+ * Scrolls a frame with data-rows so that it begins with a whole row: past the row that is cut or, at its end, back.
+ * @param {Element} frame
+ */
+const alignRows = (frame) => {
+  frame.scrollTop += cutRow(frame, frame).left;
+  frame.scrollTop -= cutRow(frame, frame).hidden;
+};
+
+/**
+ * Scrolls to an element with data-reveal. If it is in a panel with data-rows, the panel then begins with a whole row, and its
+ * style sheet gets the room that this takes as --cut.
+ * @param {Element} element
+ */
+const reveal = (element) => {
+  const panel = /** @type {HTMLElement | null | undefined} */ (element.parentElement?.closest("[data-rows]"));
+  panel?.style.removeProperty("--cut");
+  element.scrollIntoView({ block: "nearest" });
+  if (panel?.parentElement) {
+    const { hidden } = cutRow(panel.parentElement, panel);
+    panel.parentElement.scrollTop -= hidden;
+    panel.style.setProperty("--cut", `${hidden}px`);
+  }
+};
 const flushScrollAndFocus = () => {
   if (pendingFocus !== null) {
     hideReadOn();
@@ -158,8 +194,15 @@ const flushScrollAndFocus = () => {
       scroller.scrollTop += Math.min(inner.bottom - bottom, inner.top - top);
     }
   }
+  if (pendingReveal !== null) {
+    reveal(pendingReveal);
+  }
+  for (const frame of new Set([...pendingScrolls].map((element) => element.closest(".scroll[data-rows]")))) {
+    if (frame !== null) {
+      alignRows(frame);
+    }
+  }
   pendingScrolls.clear();
-  pendingReveal?.scrollIntoView({ block: "nearest" });
   pendingReveal = null;
 };
 

@@ -116,6 +116,9 @@ func Check() error {
 		d.when.site()
 		d.at.site()
 	}
+	for _, o := range sendingOutcomes {
+		o.site()
+	}
 	Meaning(nil)
 	RulesAt(nil)
 	Landmarks()

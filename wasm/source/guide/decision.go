@@ -2,8 +2,10 @@ package guide
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
+	"glassraft/core"
 	"glassraft/wasm/source/calls"
 	"glassraft/wasm/source/probe"
 	"glassraft/wasm/source/replay"
@@ -40,6 +42,29 @@ func Decision(e *replay.Event) *calls.Line {
 		}
 	}
 	return lines[0]
+}
+
+// sendingOutcomes lists what can decide a call of raft.maybeSendAppend. The first that applies explains the call.
+var sendingOutcomes = []observation{
+	holds("raft.maybeSendAppend: IsPaused"),
+	holds("raft.maybeSendAppend: prevTerm, err → err != nil"),
+	fails("raft.maybeSendAppend: Inflights.Full"),
+	ran("raft.maybeSendAppend: r.send("),
+}
+
+// SendingTo returns the line that decided what a leader sends to a follower in an event, or nil.
+func SendingTo(e *replay.Event, follower core.NodeID) *calls.Line {
+	for c := range calls.All(e.Calls...) {
+		if c.Function.Name != "raft.maybeSendAppend" || c.Arguments[0].Text != strconv.Itoa(int(follower)) {
+			continue
+		}
+		for _, o := range sendingOutcomes {
+			if i := o.lastIn(c.Lines); i >= 0 {
+				return c.Lines[i]
+			}
+		}
+	}
+	return nil
 }
 
 // dispatchers are the functions that choose what to do by a message's type.

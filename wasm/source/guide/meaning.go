@@ -102,6 +102,8 @@ var meanings = map[anchor]say.Text{
 	"raftLog.matchTerm: err != nil":          "This log has no entry at that index",
 	"raftLog.matchTerm: id.term":             "The entry at that index has the expected term",
 	"raft.maybeSendAppend: IsPaused":         "Sending to this follower is paused",
+	"raft.maybeSendAppend: pr.State !=":      "The leader is only probing this follower",
+	"raft.maybeSendAppend: Inflights.Full":   "The window of unacknowledged requests has room",
 	"raft.maybeSendAppend: len(ents)":        "There are no entries that can be sent",
 	"raft.maybeSendAppend: !sendIfEmpty":     "The caller wants no empty request",
 

@@ -17,7 +17,8 @@ import (
 // group.
 func (m *Model) Draw() vdom.Scene {
 	g := &vdom.Group{}
-	all := g.Add(Root, Root+".all", "div", "class", "source-panel", "data-testid", "source", "data-source-keys", m.stepKeys())
+	all := g.Add(Root, Root+".all", "div", "class", "source-panel", "data-testid", "source", "data-source-keys", m.stepKeys(),
+		"data-rows", ":scope > p, .source-header, .source-message :is(p, li, .source-choice)")
 	m.drawHeader(g, all)
 	hasEvent := m.event != nil && !m.browsing
 	if hasEvent {

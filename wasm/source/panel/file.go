@@ -28,7 +28,7 @@ func (m *Model) drawFile(g *vdom.Group, parent string, rows []listedRow) vdom.Sc
 		m.drawFileHeader(g, column)
 	}
 	listing := g.Add(column, Root+".listing", "div", "class", "scroll source-listing", "role", "group", "aria-label", "Lines of the library", "tabindex", "0",
-		"data-testid", "source-listing", "data-source-home", "true", "data-focus", when(m.listing.focusRequests > 0, strconv.Itoa(m.listing.focusRequests)),
+		"data-testid", "source-listing", "data-rows", ".source-lines > *", "data-source-home", "true", "data-focus", when(m.listing.focusRequests > 0, strconv.Itoa(m.listing.focusRequests)),
 		"data-reveal", when(m.listing.revealRequests > 0, strconv.Itoa(m.listing.revealRequests)))
 	if m.at.file == nil {
 		g.AddText(listing, Root+".absence", "p", m.whyNoLine(), "class", "source-absence", "data-testid", "source-absence")

@@ -1,6 +1,7 @@
 package panel
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/wasm/source/calls"
@@ -55,7 +56,11 @@ func (m *Model) goToRunOfRule(rule string) bool {
 	if main == nil || m.event == nil {
 		return false
 	}
-	if line := m.runOf(main); line != nil {
+	line := m.runOf(main)
+	if rule == m.view.Rule { // For a decision about one follower, that need not be the rule's main line.
+		line = cmp.Or(guide.SendingTo(m.event, m.view.Follower), line)
+	}
+	if line != nil {
 		m.goToLine(line)
 		return true
 	}

@@ -202,7 +202,7 @@ func (m *Model) drawTree(g *vdom.Group, parent string) {
 	from := max(0, min(selected-treeRowsMax/2, len(items)-treeRowsMax))
 	to := min(len(items), from+treeRowsMax)
 	if len(items) > 0 {
-		tree := g.Add(parent, Root+".tree", "div", "class", "scroll source-tree", "role", "tree", "aria-label", title, "tabindex", "0", "data-testid", "source-tree",
+		tree := g.Add(parent, Root+".tree", "div", "class", "scroll source-tree", "role", "tree", "aria-label", title, "tabindex", "0", "data-testid", "source-tree", "data-rows", "[role=treeitem]",
 			"aria-activedescendant", when(selected >= 0, m.rowID(m.at.call)), "data-source-keys", treeKeys, "data-source-key-command", commandTreeKey)
 		for _, it := range items[from:to] {
 			m.drawTreeItem(g, tree, it, node == 0)
