@@ -244,5 +244,5 @@ func TestARefusedWriteDoesNotQuoteItsCommand(t *testing.T) {
 	t.Parallel()
 	m := after(pagetest.Leading, "pause 1")(t)
 	require.ErrorIs(t, m.Update(app.Act{ID: action.Propose}), core.ErrNodePaused)
-	require.Equal(t, "node is paused: S1", m.Notices.Error)
+	require.Equal(t, "S1 is frozen and takes no input: unfreeze it first", m.Notices.Error)
 }

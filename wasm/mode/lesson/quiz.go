@@ -44,6 +44,18 @@ func (m *Model) skipRevealedQuestions(hasMoved bool) {
 	}
 }
 
+// goBackTo moves back to a cursor. If that would give away the answer to an open question of a quiz, and so count it as
+// skipped, it goes on to the question.
+func (m *Model) goBackTo(cursor int) error {
+	if err := m.GoToCommand(cursor); err != nil || !m.IsQuiz() {
+		return err
+	}
+	if l := m.Player().Slide(); l.Prediction != nil && !m.HasFinalVerdict(l.Step-1) {
+		return m.goBackTo(m.Player().CursorAtStep(l.Step - 1))
+	}
+	return nil
+}
+
 // retakeQuiz opens the quiz at its first step, without any answers.
 func (m *Model) retakeQuiz() error {
 	quiz := m.Player().Lesson

@@ -90,6 +90,9 @@ func drawHelp(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 		advice := say.Text("Go back, and try another way. If the page finds the move that went wrong, it will mark it; that can take a minute.")
 		b.Text(parent, "challenge.stuck", "p", advice, "class", "how", "data-testid", "challenge-stuck")
 	}
+	if s.IsDeadEnd() { // An unsolved attempt can be handed in too.
+		drawHandIn(b, b.Add(parent, "challenge.unsolved", "div", "class", "buttons"), m, s, "")
+	}
 	hints := b.Add(parent, "challenge.hints", "div", "class", "outcome", "data-speak", "parts")
 	for i, hint := range s.Challenge.Hints[:s.Hints] {
 		key := "challenge.hint." + strconv.Itoa(i)

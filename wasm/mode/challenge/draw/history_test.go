@@ -44,6 +44,7 @@ func TestADeadEndLooksTheSameUntilAMoveIsNamed(t *testing.T) {
 	m, answer := atDeadEnd(t)
 	searching := scenetest.Outline(m, ui.RootChallengePanel)
 	require.Contains(t, searching, "Dead end: no move is left")
+	require.Contains(t, searching, "Hand in as homework")
 	answer(0)
 	require.Equal(t, searching, scenetest.Outline(m, ui.RootChallengePanel))
 

@@ -23,7 +23,7 @@ func drawTools(b *ui.Builder, m *app.Model, s *game.Mode) {
 		if hasWon(s) && s.SawRules && ui.IsEnabled(m, action.ReplayWithRules) {
 			b.ActionButton(row, m, action.ReplayWithRules, replayLabel(m))
 		}
-		if s.IsOwn() && !hasWon(s) { // After a win, this button is in the column.
+		if s.IsOwn() && !hasWon(s) && !s.IsDeadEnd() { // At the end of an attempt, this button is in the column.
 			drawHandIn(b, row, m, s, "")
 		}
 		b.ActionButton(row, m, action.LeaveChallenge, "")

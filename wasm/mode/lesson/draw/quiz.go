@@ -35,6 +35,10 @@ func drawQuizResult(b *ui.Builder, m *app.Model, parent string) {
 		item := b.Add(box+".list", box+"."+strconv.Itoa(q.Number), "li", "class", ui.When(q.Verdict == course.Wrong, "wrong"))
 		b.Text(item, item+".verdict", "strong", label, "data-testid", "lesson-missed")
 		b.Text(item, item+".question", "p", p.TextAt(q.Step))
+		if !q.Verdict.IsFinal() {
+			b.Text(item, item+".answer", "button", say.Fill("Answer question {number}", q.Number), "type", "button",
+				"data-act", string(action.LessonGoTo), "data-arg", strconv.Itoa(q.Step), "data-testid", "lesson-answer-missed")
+		}
 		drawTeachingLesson(b, m, item, item+".lesson", q.Lesson)
 	}
 }

@@ -262,3 +262,28 @@ func TestASkippedQuestionOfTheQuizIsNotLeftToDo(t *testing.T) {
 	progress, _ := s.Course.ProgressIn("quiz")
 	require.True(t, progress.Done)
 }
+
+func TestTheResultLeadsBackToAnOpenQuestion(t *testing.T) {
+	t.Parallel()
+	s := newStudent(t, "", "lesson.quiz")
+	s.answer(1, false)
+	s.finishWith(0)
+	buttons := scenetest.WithAttr(scene.Draw(s.Model), "data-testid", "lesson-answer-missed")
+	require.Len(t, buttons, 12, "the wrong answer is final")
+	s.act(action.ID(scenetest.Attr(buttons[3], "data-act")), scenetest.Attr(buttons[3], "data-arg"))
+	require.Equal(t, []string{"Question 5 of 13"}, s.texts("lesson-question-number"))
+	s.answer(5, true)
+	s.finishWith(1)
+}
+
+func TestGoingBackSkipsNoQuestion(t *testing.T) {
+	t.Parallel()
+	s := newStudent(t, "", "lesson.quiz")
+	s.finishWith(0)
+	s.act(action.LessonGoTo, "25")
+	for s.Lessons.Player().Step() > 1 {
+		require.True(t, s.Lessons.IsAsking() || s.Lessons.Player().Slide().Prediction == nil, "no answer is given away")
+		s.act(action.LessonBack)
+	}
+	require.NotContains(t, *s.progress, ":skipped")
+}
