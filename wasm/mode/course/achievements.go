@@ -14,6 +14,8 @@ const (
 	readSuffix     = ":read"
 	finishedSuffix = ":finished"
 	taskSuffix     = ":task"
+	lookedUpSuffix = ":looked-up"
+	begunSuffix    = ":begun"
 	answeredInfix  = ":answered:" // followed by the name of the question's step
 	rightInfix     = ":right:"    // likewise
 	wrongInfix     = ":wrong:"    // likewise
@@ -68,6 +70,30 @@ func (m *Model) RecordRead(lesson string) {
 	if m.achieve(lesson + readSuffix) {
 		m.finishIfComplete(lesson)
 	}
+}
+
+// RecordLookUp records that the answer to a frequently asked question has led the reader into a lesson, unless they
+// have read that lesson or are taking it.
+func (m *Model) RecordLookUp(lesson string) {
+	if lesson != m.Latest && !m.hasRead(lesson) {
+		m.achieve(lesson + lookedUpSuffix)
+	}
+}
+
+// RecordVisit records that the reader is at a step of a lesson, counted from 1.
+func (m *Model) RecordVisit(lesson string, step int) {
+	if step == 1 && m.isDetour(lesson) {
+		m.achieve(lesson + begunSuffix)
+	}
+	if !m.isDetour(lesson) {
+		m.Latest = lesson
+	}
+}
+
+// isDetour reports whether the reader has only looked something up in a lesson. It then says nothing about how far
+// they have come in the course.
+func (m *Model) isDetour(lesson string) bool {
+	return m.hasAchieved(lesson+lookedUpSuffix) && !m.hasAchieved(lesson+begunSuffix)
 }
 
 // hasRead reports whether the reader has ever reached the end of a lesson.

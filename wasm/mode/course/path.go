@@ -68,11 +68,14 @@ func (m *Model) Path() Path {
 		}
 		p.Minutes += l.Minutes
 		p.Started = p.Started || l.Started()
+		if l.Read && !m.isDetour(l.Name) {
+			afterLastRead = len(p.Lessons) + 1
+		}
 		switch {
 		case l.Done:
-			p.Done, afterLastRead = p.Done+1, len(p.Lessons)+1
+			p.Done++
 		case l.Read: // Only its questions are left.
-			p.MinutesLeft, afterLastRead = p.MinutesLeft+1, len(p.Lessons)+1
+			p.MinutesLeft++
 		case l.Started():
 			p.MinutesLeft += l.Minutes - l.Minutes*(l.Step-1)/l.Steps
 		default:

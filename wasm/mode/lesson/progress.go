@@ -21,7 +21,8 @@ func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	if p.LeftScript() || m.IsAtLinkedStep() {
 		return
 	}
-	mode.linkedStep, m.course.Latest = 0, p.Lesson
+	mode.linkedStep = 0
+	m.course.RecordVisit(p.Lesson, step)
 	if step != last {
 		m.recordStep(step, step > last, readStored(p.Lesson))
 	}

@@ -35,6 +35,9 @@ func drawAsk(b *ui.Builder, m *app.Model, page string) {
 			b.Text(row, fmt.Sprint(row, i), "button", text, "type", "button", "data-act", replace, "data-arg", say.Shown(text))
 		}
 	}
+	if c.HasQuery() && c.QuestionsError != "" {
+		b.Text(row, box+".retry", "button", "Try again", "type", "button", "data-act", string(action.ListLessons), "data-arg", "ask", "data-testid", "ask-retry")
+	}
 	if m.Window.HasSite() {
 		b.ActionButton(row, m, action.OpenQuestions, "All questions")
 	}

@@ -27,7 +27,8 @@ func TestAskingOpensAnAnswerAndBackReturns(t *testing.T) {
 	require.Contains(t, after(app.Input{Field: course.QueryField, Text: "red zebras"}), "Loading the questions")
 	require.Contains(t, after(app.Act{ID: action.OpenAnswer}), "Loading the questions")
 	require.Contains(t, after(app.FileFetched{Path: web.QuestionsIndex, Error: "offline"}), "could not be loaded: offline")
-	after(app.Act{ID: action.ListLessons})
+	retry, _ := scenetest.RequireTestID(t, m, "ask-retry")
+	require.NotContains(t, after(app.Act{ID: action.ID(scenetest.Attr(retry, "data-act"))}), "Try again")
 	require.Contains(t, m.Window.TakeRequests(), browser.FetchFile{Path: web.QuestionsIndex})
 	require.Contains(t, after(app.FileFetched{Path: web.QuestionsIndex, Content: pagetest.AsJSON(t, []web.Question{
 		{ID: "a", Text: "A zebra?", Answer: "Yes.", Page: "logs", Anchor: "top"},
@@ -105,4 +106,26 @@ func TestThePaletteFindsALessonByItsTitle(t *testing.T) {
 	m.Course.Lessons = web.Lessons()
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Contains(t, m.Course.Lesson(m.Lessons.Position().Name).Title, "Disruptive servers")
+}
+
+func TestReadingAnAnswerDoesNotMoveContinue(t *testing.T) {
+	t.Parallel()
+	m := pagetest.StartedWith(t, "", "lesson.first-election")
+	m.Appearance.ReducedMotion = true
+	path := m.Course.Path().Lessons
+	later := path[len(path)-2].Name
+	m.Course.Questions = []web.Question{{ID: "q", Lesson: later, Anchor: "2"}}
+	pagetest.Act(t, m, action.LessonNext, "")
+
+	pagetest.Send(t, m, app.OpenLink{Fragment: "ask.q"})
+	require.Equal(t, later, m.Lessons.Player().Lesson)
+	for !m.Lessons.Player().Slide().Finished {
+		pagetest.Act(t, m, action.LessonNext, "")
+		require.Equal(t, "first-election", m.Course.Path().Next.Name)
+	}
+	m.Course.RecordRead("first-election")
+	require.Equal(t, path[1].Name, m.Course.Path().Next.Name)
+
+	pagetest.Act(t, m, action.LessonGoTo, "1")
+	require.Equal(t, path[len(path)-1].Name, m.Course.Path().Next.Name, "the reader has now chosen to take that lesson")
 }
