@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"slices"
 	"strconv"
 
 	"glassraft/core"
@@ -73,17 +74,19 @@ func (b *Builder) EntryBox(parent, key string, box stage.Box, e Entry) {
 	}
 }
 
-// Slab draws a snapshot in place of the compacted entries. contents summarises the snapshot's data, and may be empty.
+// Slab draws a snapshot in place of the compacted entries. contents summarises its values and its sessions; either may
+// be empty.
 // The term of the snapshot's last entry appears at the right end, in a box of width lastWidth.
-func (b *Builder) Slab(parent, key string, box stage.Box, contents say.Text, last core.Term, lastWidth float64) {
-	const inset = 5
+func (b *Builder) Slab(parent, key string, box stage.Box, contents [2]say.Text, last core.Term, lastWidth float64) {
+	const inset, pitch = 5, 18
 	b.Add(parent, key, "svg:g", "class", "slab")
 	b.RoundedBox(key, key+".box", "", box, 7)
 	at := stage.Pixel{X: box.Left + 11, Y: (box.Top+box.Bottom)/2 + 4.5}
 	if title := say.Text("snapshot"); at.X+stage.TextWidth(say.Shown(title), 13) <= box.Right-lastWidth-inset {
-		if contents != "" {
-			b.Label(key, key+".holds", Spaced(contents), at.Plus(stage.Pixel{Y: 9}, 1), EntrySize, "start holds")
-			at.Y -= 9
+		lines := slices.DeleteFunc(contents[:], func(line say.Text) bool { return line == "" })
+		at.Y -= float64(len(lines)) * pitch / 2
+		for i, line := range lines {
+			b.Label(key, key+Either(i == 0, ".holds", ".sessions"), Spaced(line), at.Plus(stage.Pixel{Y: pitch}, float64(i+1)), EntrySize, Either(i == 0, "start holds", "start"))
 		}
 		b.Label(key, key+".title", Spaced(title), at, 13, "start")
 	}

@@ -7,6 +7,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/fsm"
+	"glassraft/wasm/picture/stage"
 )
 
 // requestOf returns the request in an entry, or false if it has no session.
@@ -36,6 +37,15 @@ func SessionTexts(sessions []view.Session) []say.Text {
 		return []say.Text{SessionsText(sessions), sessionName(sessions[0].Client, sessions[0].Sequence)}
 	}
 	return []say.Text{SessionsText(sessions)}
+}
+
+// FitSessions returns the longest label for some sessions that fits a width, or else the shortest, truncated.
+func FitSessions(sessions []view.Session, width float64) string {
+	texts := SessionTexts(sessions)
+	if stage.TextWidth(texts[0], TextSize)*stage.RegularWidth <= width {
+		return texts[0]
+	}
+	return Fit(texts[len(texts)-1], width, TextSize)
 }
 
 // SessionsText returns a state machine's sessions in the reader's language, or only their number if there are several.

@@ -15,6 +15,7 @@ import (
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/stage/draw"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
 	"glassraft/wasm/vdom"
 )
 
@@ -172,7 +173,14 @@ func TestASnapshotInFlightKeepsItsValues(t *testing.T) {
 	m := scenetest.AfterScript(t, ledBy1(3)+lines)
 	require.EqualValues(t, 4, m.Session.Frame.Nodes[0].Log.Snapshot.ID.Index)
 	i := slices.IndexFunc(m.Session.Frame.Messages, func(v view.Message) bool { return v.Snapshot })
-	require.Equal(t, []view.Pair{{Key: "x", Value: "2"}}, m.Table.ValuesInMessage(&m.Session.Frame.Messages[i]))
+	require.Equal(t, []view.Pair{{Key: "x", Value: "2"}}, m.Table.InMessage(&m.Session.Frame.Messages[i]).Values)
+}
+
+func TestASnapshotInFlightShowsItsSessions(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, ledBy1(3)+"partition 3\npropose 1 @mia/1 set x 2\nstabilize\nsnapshot 1\ncompact 1 3\nheal\ntick-heartbeat 1\nrun until in-flight(MsgSnap) > 0\n")
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 1400, Height: 800}})
+	require.Contains(t, shownMessages(m), "session: mia #1")
 }
 
 func TestAnEmptyAppendRequestThatCannotCommitIsAQuestion(t *testing.T) {

@@ -2,8 +2,11 @@ package draw
 
 import (
 	"cmp"
+	"slices"
 
+	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/wasm/english"
 	"glassraft/wasm/narration/stop"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/table"
@@ -58,7 +61,7 @@ func tagNote(w *stop.Work) say.Text {
 
 // drawTags draws each tag at the end of its line or, if the layout has no room there, below the row.
 func (r *row) drawTags(c *canvas) {
-	if r.tags == (table.Tags{}) {
+	if r.tags == (table.Tags{}) && r.incoming == "" {
 		return
 	}
 	cell := c.cell(r.key, r.key+".work", "cell", "")
@@ -84,6 +87,33 @@ func (r *row) drawTags(c *canvas) {
 		words = cmp.Or(c.firstThatFits(room.Right-room.Left-2*table.EntryInset, words), tagWords(w, indexes))
 		below.Left = c.drawTag(key, room, words, tagNote(w))
 	}
+	if words := c.firstThatFits(below.Right-below.Left-2*table.EntryInset, r.incoming); words != "" {
+		key := c.cell(cell, cell+".message", "img", words, "class", "work pending", "data-testid", cell+".message")
+		c.drawTag(key, below, words, "")
+	}
+}
+
+// describeIncoming names a snapshot that is on its way to a node, or else the messages that the stop has sent to it. A
+// narrow Storage view has no room for arrows, so it shows this text in a tag.
+func describeIncoming(c *canvas, to core.NodeID) say.Text {
+	var senders []core.NodeID
+	var label say.Text
+	marks := c.model.Cards.Marks()
+	for i := range c.model.Session.Frame.Messages {
+		switch v := &c.model.Session.Frame.Messages[i]; {
+		case v.To != to || v.Local:
+		case v.Snapshot:
+			return say.Fill("{senders} → {node}: {message}", v.From, to, v.Brief)
+		case marks == nil || !slices.Contains(marks.Sent, v.ID) || slices.Contains(senders, v.From):
+		case senders == nil || label == stage.Labels(v, true)[0]:
+			senders, label = append(senders, v.From), stage.Labels(v, true)[0]
+		}
+	}
+	if senders == nil {
+		return ""
+	}
+	slices.Sort(senders)
+	return say.Fill("{senders} → {node}: {message}", english.List(senders), to, label)
 }
 
 // tagSpace returns the space for a tag, which is normally at the end of its line. A tag about the HardState goes right
