@@ -115,6 +115,16 @@ func TestAClickOnAFirstScreenWaitsForTheProgram(t *testing.T) {
 	p.waitText("lesson-step", "step 2 of ")
 }
 
+func TestSlowTheKeyThatOpensAFileWaitsForTheProgram(t *testing.T) {
+	t.Parallel()
+	p, release := openLinkWithDelayedProgram(t, "", viewport(1280, 720))
+	p.WaitUntil(t, `document.body.dataset.opening === "home"`)
+	evaluate[any](p, `void (HTMLInputElement.prototype.click = function () { globalThis.chosen = this.type; })`)
+	p.SendKeys(t, "o", 0)
+	release()
+	p.WaitUntil(t, `globalThis.chosen === "file"`)
+}
+
 func TestSlowAMoveOnAFirstScreenWaitsForTheProgram(t *testing.T) {
 	t.Parallel()
 	for name, move := range map[string]func(*page){

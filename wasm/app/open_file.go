@@ -1,6 +1,7 @@
 package app
 
 import (
+	"glassraft/core/script"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/filekind"
 	"glassraft/wasm/mode/lesson/editor"
@@ -10,7 +11,7 @@ import (
 // openFile opens a run or a script. A script with syntax errors, such as a draft that was saved as a file, opens in the
 // editor, unless the page is part of another page.
 func (m *Model) openFile(name string, content []byte) error {
-	if text, isScript := filekind.ScriptText(content); isScript && m.Window.IsStandalone() {
+	if text, isScript := filekind.ScriptText(content); isScript && !script.IsSaved(content) && m.Window.IsStandalone() {
 		if b, err := editor.Open(text); err == nil && b.Error != "" {
 			return m.Dispatcher.Run(action.Invocation{ID: action.OpenDraft, Arg: m.Editor.AddDraft(text)})
 		}

@@ -32,12 +32,17 @@ const holdClick = (event) => {
   control.setAttribute("aria-busy", "true");
 };
 
-/** Marks the control of a first screen that was clicked last as busy. takeover.js passes the click on. */
+/** Marks the control of a first screen that was clicked last as busy, and notes the key O. takeover.js passes both on. */
 export const holdClicks = () => {
   addEventListener("click", holdClick, { capture: true });
   addEventListener("keydown", (event) => {
     if (event.key === "Enter" || event.key === " ") { // The browser makes a click of these only for buttons, and not on the stage.
       holdClick(event);
+    }
+    const opensFile = ["o", "O"].includes(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey;
+    if (opensFile && document.body.dataset.opening !== undefined) {
+      event.stopPropagation();
+      document.documentElement.dataset.heldKey = "o";
     }
   }, { capture: true });
 };
