@@ -53,7 +53,10 @@ func (n *Narrator) tellIfStuck(r *request, a ledger.Attempt) {
 		return
 	}
 	obstacle := n.ledger.Obstacle(n.cluster, a)
-	what := stuckAt(obstacle.At)
+	if obstacle.At == 0 {
+		return
+	}
+	what := n.stuckAt(obstacle.At, a)
 	if r.toldObstacle != 0 {
 		if obstacle.Kind != ledger.Deposed || r.toldObstacle == ledger.Deposed {
 			return
@@ -177,7 +180,7 @@ func (n *Narrator) tellOverdue(r *request, a ledger.Attempt) {
 	}
 	what := fate{one: "{request} is still waiting at {node}", many: "{requests} are still waiting at {node}", value: r.id.Node.String()}
 	if obstacle := n.ledger.Obstacle(n.cluster, a); obstacle.At != 0 {
-		what, r.toldObstacle = stuckAt(obstacle.At), obstacle.Kind
+		what, r.toldObstacle = n.stuckAt(obstacle.At, a), obstacle.Kind
 	}
 	cause := say.Fill("no answer after {time} ms", int64((n.cluster.Now()-r.sent)/core.Millisecond))
 	if full := n.fullWindows(a.Entry()); full != 0 {

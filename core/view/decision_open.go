@@ -36,3 +36,15 @@ func (n *Node) OpenCount(kind DecisionKind, index core.Index) *Decision {
 	d.Checks = slices.DeleteFunc(d.Checks, func(c Check) bool { return c.Verdict == NotReached })
 	return d
 }
+
+// Recount returns a leader's earlier decision to commit, with the acknowledgements that the leader has counted by now.
+// It returns any other decision unchanged.
+func (n *Node) Recount(d *Decision) *Decision {
+	if d.Kind != DecideCommit || !n.hasRole(core.Leader) || len(n.Membership.Voters) == 0 {
+		return d
+	}
+	recounted := *d
+	checks := commitChecks(n, d.Checks[0].Left, nodeset.Of(n.votersWithIndex(d.Index)...))
+	recounted.Checks, recounted.Outcome = checks, checks.evaluateTallies(0)
+	return &recounted
+}

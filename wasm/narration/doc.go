@@ -27,5 +27,5 @@
 //
 // Start with TellAfter in description.go. Then read headlines.go (what happened), reasons*.go (why) and marks.go.
 // decisions.go words the outcomes of decisions, which cards and a challenge's list of moves use too.
-// event.go describes the earlier event that the side panels explain (see Cause in wasm/app/session).
+// event.go and sending.go describe the earlier event that the side panels explain (see Cause in wasm/app/session).
 package narration

@@ -240,6 +240,10 @@ func (t *teller) requestPhrase(a *act) *Phrase {
 		}
 		return fixed("{node} tells the client that {request} failed", a.Node, a.lastEntry())
 	case stop.Stuck:
+		isReplyStuck := func(c *stop.Change) bool { return c.Kind == a.Kind && c.Node == a.Node && c.Item.Last.ReplyStuck }
+		if a.count > 1 && slices.ContainsFunc(t.stop.Changes(), isReplyStuck) {
+			return fixed("The replies to {count} requests are stuck at {node}", a.count, a.Node)
+		}
 		if a.count > 1 {
 			return fixed("{count} requests are stuck at {node}", a.count, a.Node)
 		}

@@ -4,6 +4,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/story"
+	"glassraft/wasm/app/reference"
 	"glassraft/wasm/narration"
 	"glassraft/wasm/narration/situation"
 	"glassraft/wasm/narration/stop"
@@ -32,23 +33,34 @@ func (m *Model) headline() headline {
 }
 
 // updateCause finds the Cause whenever the headline has changed.
-func (m *Model) updateCause() (err error) {
+func (m *Model) updateCause() error {
 	c := &m.caption
 	if c.causeOf == m.headline() {
 		return nil
 	}
 	c.cause, c.causeOf = nil, m.headline()
-	event, topic := m.findCause()
-	if event == history.Start {
+	cause, topic := m.findCause()
+	if cause.Event == history.Start {
 		return nil
 	}
-	if c.cause, err = narration.TellEvent(m.history, event, m.Moments()); err != nil {
+	moment, err := m.Moments().At(m.history, cause.Event)
+	if err != nil {
 		return err
+	}
+	switch {
+	case cause.Sending.Kind != 0:
+		c.cause = narration.TellSending(moment, cause.Sending)
+		c.cause.Rule = reference.RuleOfSending(cause.Sending.Progress)
+	case cause.IsDecision:
+		c.cause = narration.TellEvent(moment, moment.Decide())
+		c.cause.Rule = reference.RuleOf(c.cause.Decision)
+	default: // Whatever a node decided in this event is about something else.
+		c.cause = narration.TellEvent(moment, nil)
 	}
 	switch {
 	case topic != "":
 		c.cause.Topic = topic
-	case c.cause.Decision != nil:
+	case c.cause.Headline != "":
 		c.cause.Topic = "The decision behind it"
 	default: // The search may have given up, so don't claim that no node decided anything.
 		c.cause.Topic = "A related event"
@@ -56,19 +68,19 @@ func (m *Model) updateCause() (err error) {
 	return nil
 }
 
-// findCause returns the event behind the headline, or history.Start. topic is "" if the event needs no special heading.
-func (m *Model) findCause() (event history.EventID, topic say.Text) {
+// findCause returns the event behind the headline, or the zero value. topic is "" if it needs no special heading.
+func (m *Model) findCause() (cause situation.Cause, topic say.Text) {
 	switch d, now := m.Description(), m.Situation(); {
 	case now != nil:
-		return now.Event, ""
+		return now.Cause, ""
 	case d == nil:
-		return history.Start, ""
+		return cause, ""
 	case !d.Broken:
 		return situation.BehindStop(m.situationRun(situation.Lull), d.Stop), ""
 	case d.Stop.MainChange.Kind == stop.Broken && d.Stop.MainChange.Item.Last.Kind != story.KindViolation:
-		return history.Start, "" // A panic or a driver's bug shows in the stop's own event.
+		return cause, "" // A panic or a driver's bug shows in the stop's own event.
 	default: // The run doesn't record which decision led to a violation, so the heading doesn't claim that.
-		return m.firstIgnoredRule(d.Stop.Event), "Where a rule was first ignored"
+		return situation.Cause{Event: m.firstIgnoredRule(d.Stop.Event), IsDecision: true}, "Where a rule was first ignored"
 	}
 }
 

@@ -138,6 +138,8 @@ func (f *facts) describeWaiting(r check.Status) say.Text {
 	switch {
 	case isWrite(r) && f.isCommitted(r.Handle):
 		return say.Fill("{write} is committed, but its reply is stuck", label(r.Request))
+	case isWrite(r) && r.ReplyStuck:
+		return say.Fill("The reply to {write} is stuck", label(r.Request))
 	case r.Read:
 		return say.Fill("The read of {key} is stuck", label(r.Request))
 	case r.Change:

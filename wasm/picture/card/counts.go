@@ -129,7 +129,9 @@ func (m *Model) addRivals(subject core.NodeID, was counts) error {
 			if err := m.loadCachedCount(n); err != nil {
 				return err
 			}
-			count = ifStillReachable(c.cached.count, m.session.History().Cluster())
+			if last := ifStillReachable(c.cached.count, m.session.History().Cluster()); last != nil {
+				count = was.reuse(n.Recount(last))
+			}
 		}
 		// A band for an older term's candidate would look like a split vote.
 		isOvertaken := n.Campaign != nil && subject != 0 && n.Term < f.Nodes[subject-1].Term

@@ -48,7 +48,7 @@ func (c *Chip) Place() string {
 }
 
 // Reply returns the answer, or else the request's state. isBad is true if the request has failed, is stuck, or will
-// never get a reply.
+// never take effect or get a reply.
 func (c *Chip) Reply(lettersMax int) (words string, isBad bool) {
 	var word say.Text
 	switch isAnswered := c.Outcome == core.Answered; {
@@ -60,6 +60,10 @@ func (c *Chip) Reply(lettersMax int) (words string, isBad bool) {
 		return english.Clip(c.Answer.String(), lettersMax), false
 	case c.Outcome == core.InDoubt, c.Dropped:
 		word, isBad = "no reply", true // Translators: the client will never learn what became of its request.
+	case c.Lost:
+		word, isBad = "no effect", true // Translators: the client still waits, but its write will never be carried out.
+	case c.ReplyStuck:
+		word, isBad = "reply stuck", true // Translators: the write may take effect, but its reply waits until a fault is repaired.
 	case c.Stuck:
 		word, isBad = "stuck", true // Translators: a client's request waits until a fault is repaired.
 	case c.Count > 1:
