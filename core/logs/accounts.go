@@ -146,7 +146,7 @@ func addQuotes(accounts []*recording.Account, sources []Source, names map[string
 				record.Lines(content, func(number int, text []byte) bool {
 					line := Line{File: name, Number: number}
 					for _, a := range cited[line] {
-						a.Quotes = append(a.Quotes, recording.Quote{Line: line, Text: quote.Escape(english.ClipMiddle(string(text), quoteBytesMax))})
+						a.Quotes = append(a.Quotes, recording.Quote{Line: line, Text: quote.Escape(english.ClipMiddle(quote.HideTokens(string(text)), quoteBytesMax))})
 					}
 					return true
 				})

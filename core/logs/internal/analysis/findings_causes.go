@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
@@ -31,8 +32,11 @@ type KnownCause struct {
 // addKnownCauses adds a finding for each row of the table of causes that some line shows, in the table's order.
 func addKnownCauses(an *Cluster) {
 	byRow := map[uint16][]*fact.Fact{}
+	hasBadSignature := slices.ContainsFunc(an.Signs, func(f *fact.Fact) bool { return f.Cause().ID == cause.TokenSignature })
 	for _, f := range an.Signs {
-		if !f.Cause().EndsTopic {
+		// etcd follows the reason for rejecting a JWT with a general line, which by itself suggests an expired token.
+		isExplained := hasBadSignature && f.Cause().ID == cause.TokenInvalid && strings.Contains(f.Quote, "invalid auth token")
+		if !f.Cause().EndsTopic && !isExplained {
 			byRow[f.Sign] = append(byRow[f.Sign], f)
 		}
 	}

@@ -52,6 +52,8 @@ const (
 	RemovedPeerCalls  = "removed-peer-calls"
 	SlowDisk          = "slow-disk"
 	SlowRequests      = "slow-requests"
+	TokenInvalid      = "token-invalid"
+	TokenSignature    = "token-signature"
 )
 
 // Clause returns the row's sentence without its full stop, for etcd or for another program.

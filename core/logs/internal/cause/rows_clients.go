@@ -44,8 +44,15 @@ var clientRows = []Row{
 		Remedy:   []Step{{Text: "Check whether expired leases are still present. `etcdctl lease list` shows the leases. If expired leases remain, restart the member that logged the error, and upgrade to the latest patch version." + Caution, Docs: "op-guide/authentication/"}},
 	},
 	{
-		ID: "token-invalid", Label: "invalid token", Rank: Client,
-		Messages: []Message{{"3.0-3.7", "invalid auth token"}, {"3.4-3.7", "failed to parse a JWT token"}, {"3.4-3.7", "revision of auth store is old"}},
+		ID: TokenSignature, Label: "wrong token signature", Rank: Client,
+		Messages: []Message{{"3.2-3.4", "failed to parse jwt token"}, {"3.4-3.7", "failed to parse a JWT token"}},
+		With:     []string{"verification error", "signature is invalid", "invalid signing method"},
+		Says:     "A request had a JWT whose signature did not match the server's key.",
+		Remedy:   []Step{{Text: "Check that all members have the same JWT key and signing method in `--auth-token`. If the key has changed, or the token came from another cluster, make the client authenticate again.", Docs: "op-guide/configuration/#auth", General: "Check that all members sign tokens with the same key."}},
+	},
+	{
+		ID: TokenInvalid, Label: "invalid token", Rank: Client,
+		Messages: []Message{{"3.0-3.7", "invalid auth token"}, {"3.4-3.7", "failed to parse a JWT token"}, {"3.4-3.7", "revision of auth store is old"}, {"3.2-3.4", "failed to parse jwt token"}},
 		Says:     "A request had an expired or invalid auth token.",
 		Remedy:   []Step{{Text: "Make the client authenticate again when its token is rejected. By default, tokens expire after five minutes without use (`--auth-token-ttl`), and a member forgets its tokens when it restarts.", Docs: "op-guide/configuration/#auth", General: "Make the client authenticate again when its token is rejected."}},
 	},

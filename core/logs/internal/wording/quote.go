@@ -26,11 +26,11 @@ func (v *Voice) Quote(text string) string {
 // QuoteError formats a read error for use in a sentence.
 func QuoteError(err error) string { return quote.Code(english.ClipMiddle(err.Error(), quotedBytesMax)) }
 
-// Sanitise escapes and shortens text from a log. Host names and keys can't be distinguished from other words, so an
+// Sanitise escapes and shortens text from a log, and hides its tokens. Host names and keys can't be distinguished from other words, so an
 // anonymous report keeps only the phrases that etcd is known to write. If there are none, the result is Redacted.
 func (v *Voice) Sanitise(text string) string {
 	if !v.Anonymous {
-		return quote.Escape(english.ClipMiddle(text, quotedBytesMax))
+		return quote.Escape(english.ClipMiddle(quote.HideTokens(text), quotedBytesMax))
 	}
 	if phrases := fact.Phrases(text); len(phrases) > 0 {
 		return strings.Join(phrases, " ... ")
