@@ -40,3 +40,18 @@ func (w *reportWriter) writeFileNotes() {
 		add("Line numbers in %s, where many log entries share one line. The numbers in this report count entries instead. To get line numbers, indent the JSON with `jq .` first.", wording.ListFiles(counted))
 	}
 }
+
+// warnOfUnclearOrder returns a claim if the lines of a log are in no clear order, which can make any other claim wrong.
+func (w *reportWriter) warnOfUnclearOrder() []Claim {
+	var files []string
+	for i, f := range w.Cluster.Logs.Files {
+		if f.IsUnordered && w.Cluster.Sources[i] {
+			files = append(files, quote.File(w.Files[i]))
+		}
+	}
+	if len(files) == 0 {
+		return nil
+	}
+	return []Claim{w.claim(nil, "The order of the lines in %s is unclear, so this report may be wrong. "+
+		"Put each member's lines into a file of their own, with the oldest line first.", wording.ListFiles(files))}
+}

@@ -72,6 +72,7 @@ func (w *reportWriter) writeSummary() {
 		}
 	}
 	w.out.Summary[0].Status = recording.NoStatus // The verdict is never marked as good news or as a risk.
+	w.out.Summary = slices.Concat(w.warnOfUnclearOrder(), w.out.Summary)
 }
 
 // risk is like claim, but marks the sentence as a risk: something is, or may be, still wrong when the logs end.

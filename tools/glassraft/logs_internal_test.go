@@ -134,7 +134,7 @@ func TestLogs(t *testing.T) {
 		wantOut, wantErr string
 	}{
 		{"files", []string{killed + "/etcd-1.log.gz", killed + "/etcd-2.log.gz"}, cli.StatusOK, "etcd-2, the leader of term 2, stopped suddenly", ""},
-		{"a folder", []string{killed}, cli.StatusOK, "This report is based on 386 lines in 4 files; 11 of the lines are not in a known format", ""},
+		{"a folder", []string{killed}, cli.StatusOK, "This report is based on 386 lines in 4 files; 10 of the lines are not in a known format", ""},
 		{"two clusters", []string{killed, "../../core/logs/testdata/slow-disk"}, cli.StatusOK, "# Cluster 2 of 2", ""},
 		{"the lines of each cluster", []string{killed + "/etcd-1.log.gz", "../../core/logs/testdata/slow-disk/etcd-1.log.gz"}, cli.StatusOK, "This report is based on 113 lines in one file\n", ""},
 		{"without names", []string{"-anonymous", killed}, cli.StatusOK, "The leader, S2", ""},

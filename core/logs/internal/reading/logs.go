@@ -46,6 +46,7 @@ type File struct {
 	Endings      []record.Ending
 	StrayLines   int // the number of lines that are not etcd's records
 	Facts        int
+	IsUnordered  bool          // see record.Reader.HasUnclearOrder
 	HasRecords   bool          // the file has a line in the format of a log
 	hasErrors    bool          // a stray line, other than prose, is a fatal error or shows a known cause
 	hasPanic     bool          // the file contains a Go panic
@@ -116,6 +117,7 @@ func (r *Logs) readLog(name string, from io.Reader) error {
 	r.Files = append(r.Files, File{Name: name, Rotation: RotationGroup(name), Distribution: record.DistributionIn([]byte(name))})
 	file := &r.Files[index]
 	records := record.NewReader(from)
+	file.IsUnordered = records.HasUnclearOrder()
 	writers := map[string]*Stream{}
 	strays := strayFacts{logs: r, writers: writers}
 	records.Stray = strays.note

@@ -36,7 +36,7 @@
 //   - Each file in a zip or tar archive is a separate log, which reports cite as host1/etcd.log:82. Binary files are
 //     skipped. etcd's database and WAL files are skipped with a NoLog error.
 //   - A record in indented JSON is cited by the line of its message.
-//   - A log is reversed if the times at its beginning mostly decrease. Stack traces stay with their record.
+//   - A log is reversed and sorted if its clock mostly runs backwards; see trend.go. Stack traces stay with their record.
 //   - Exports are sorted by time. If a field names the pod or host, it becomes the record's writer.
 //
 // Reports cite the file's own line numbers. If several entries share a line, the numbers count entries instead.

@@ -34,9 +34,9 @@ const (
 // roleNames lists the field names for each role, in lower case and in order of preference. A name may be qualified with
 // its parent, as in "pod.name".
 var roleNames = [...]string{
-	roleMessage: "textpayload log @message message line _raw body content original msg",
-	roleTime:    "tsns __realtime_timestamp @timestamp timestamp _time time date datetime",
-	roleWriter: "pod pod_name podname pod.name k8s_pod_name kubernetes_pod_name pod_id _hostname hostname host.name host node_name nodename node " +
+	roleMessage: "textpayload log @message message line _raw body content original logentry logmessage msg",
+	roleTime:    "tsns __realtime_timestamp @timestamp timestamp _time time timegenerated date datetime",
+	roleWriter: "pod pod_name podname pod.name k8s_pod_name kubernetes_pod_name pod_id _hostname hostname host.name host node_name nodename node computer " +
 		"instance instance_name instance_id logstreamname @logstream logstream container_name container.name container filename",
 }
 

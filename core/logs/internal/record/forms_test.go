@@ -3,6 +3,7 @@ package record_test
 import (
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -25,11 +26,18 @@ func order(text string) (numbers []int) {
 func TestTheOldestLineComesFirst(t *testing.T) {
 	t.Parallel()
 	second := func(s string) string { return "2026-03-02 10:00:0" + s + ".000000 I | etcdmain: a\n" }
+	micro := func(s string, n int) string {
+		return strings.Replace(second(s), ".000000", ".00000"+strconv.Itoa(n), 1)
+	}
 	for name, row := range map[string]struct {
 		text string
 		want []int
 	}{
 		"joined logs":        {second("1") + second("5") + second("1") + second("5") + second("1") + second("5"), []int{1, 2, 3, 4, 5, 6}},
+		"a short log first":  {second("9") + second("1") + second("4") + second("7"), []int{1, 2, 3, 4}},
+		"ties as written":    {micro("8", 1) + micro("8", 2) + micro("8", 2) + micro("8", 3) + micro("4", 1) + micro("4", 2) + second("1"), []int{7, 5, 6, 1, 2, 3, 4}},
+		"less than a stride": {micro("2", 1) + micro("2", 2) + micro("1", 1) + micro("1", 2) + second("0"), []int{5, 3, 4, 1, 2}},
+		"two ties":           {micro("2", 1) + micro("2", 2) + micro("1", 1) + micro("1", 2), []int{3, 4, 1, 2}},
 		"tac":                {second("3") + "\t/a/b.go:1 +0x1\nmain.f()\npanic: a\n" + second("2") + second("1"), []int{6, 5, 4, 3, 2, 1}},
 		"a viewer":           {second("3") + second("2") + "panic: a\nmain.f()\n\t/a/b.go:1 +0x1\n" + second("1"), []int{6, 2, 3, 4, 5, 1}},
 		"a trace in a cell":  {"time,message\n2026-03-02T10:00:02Z,\"panic: a\nmain.f()\"\n2026-03-02T10:00:01Z,b\n", []int{4, 2, 2}},

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
-	"sort"
 )
 
 // orderedLines yields the lines of a file in the order in which they were logged. Most files are already in order, and
@@ -20,13 +19,14 @@ type orderedLines struct {
 	rest      []byte // the lines of current that have not been yielded; nil if there are none
 	numbering Numbering
 	probe     *Reader // parses the lines whose time is needed
+	isUnclear bool    // see trend.isUnclear
 }
 
 const (
-	// These limit the sample that decideOrder reads. A step is a change of the timestamp between two lines.
-	sampleSteps = 100
-	sampleLines = 5000
-	sampleBytes = 4 << 20
+	// These limit the sample that decideOrder reads.
+	sampleStrides = 50
+	sampleLines   = 5000
+	sampleBytes   = 4 << 20
 
 	blockBytes = 256 << 10
 	itemBytes  = 80 // what holding an item costs, besides its text
@@ -100,47 +100,50 @@ func (q *orderedLines) hold() bool {
 	return true
 }
 
-// decideOrder samples the beginning of the file and, if it is an export or is out of order, reads and reorders the
-// whole file. Backward steps in time must be frequent to count: concatenated logs step back once per log, whereas a
-// reversed log steps back at almost every line.
+// decideOrder samples the beginning of the file and, if it is an export or has the newest line first, reads and
+// reorders the whole file.
 func (q *orderedLines) decideOrder() {
 	q.probe = &Reader{writers: map[string]string{}}
-	last := map[string]timestamp{}
-	forward, back, envelopes := 0, 0, true
-	for forward+back < sampleSteps && len(q.held) < sampleLines && q.bytes < sampleBytes && q.hold() {
+	clocks, envelopes := trend{}, true
+	for clocks.forward+clocks.back < sampleStrides && len(q.held) < sampleLines && q.bytes < sampleBytes && q.hold() {
 		it := &q.held[len(q.held)-1]
 		if it.at.at != 0 {
 			q.holdRest()
 			q.sortEntries()
 			return
 		}
-		at, writer := q.ownTime(it)
-		if at.at == 0 {
-			continue
+		if at, source := q.ownTime(it); at != 0 {
+			clocks.add(source, at)
+			envelopes = envelopes && isEnvelope(it.text)
 		}
-		writer, envelopes = writer+string(it.writer), envelopes && isEnvelope(it.text)
-		if before, known := last[writer]; known {
-			unit := Time(1)
-			if at.coarse || before.coarse {
-				unit = Second
-			}
-			switch step := at.at/unit - before.at/unit; {
-			case step > 0:
-				forward++
-			case step < 0:
-				back++
-			}
-		}
-		last[writer] = at
 	}
 	switch {
-	case back >= 2 && back > 3*forward:
+	case clocks.isNewestFirst():
 		q.holdRest()
 		q.reverse()
-	case envelopes && back >= 3 && 4*back > forward: // an export with one entry on each line, in no order
+		q.sortByOwnTime(logStarts())
+	case clocks.isUnclear() && envelopes: // an export with one entry on each line, in no order
 		q.holdRest()
 		q.openEnvelopes()
 		q.sortEntries()
+	default:
+		q.isUnclear = clocks.isUnclear()
+	}
+}
+
+// logStarts returns a function for sortByOwnTime that finds where the next of several concatenated logs begins, so that
+// they aren't merged. That is where the clock falls back beyond the start of its latest forward stride.
+func logStarts() func(int, Time) bool {
+	var floor, strideStart Time
+	return func(_ int, at Time) bool {
+		isStart := at != 0 && (floor == 0 || at < floor)
+		switch {
+		case isStart:
+			floor, strideStart = at-Minute, at
+		case at > strideStart+strideMin:
+			floor, strideStart = strideStart, at
+		}
+		return isStart
 	}
 }
 
@@ -162,16 +165,16 @@ func (q *orderedLines) openEnvelopes() {
 	}
 }
 
-// ownTime parses an item's text, and returns the record's time in UTC and its writer. Both are zero if there is no
-// record.
-func (q *orderedLines) ownTime(it *item) (timestamp, string) {
+// ownTime parses an item's text, and returns the record's time in UTC and the clock that it is from. Both are zero if
+// there is no record.
+func (q *orderedLines) ownTime(it *item) (Time, clock) {
 	l := line{text: it.text}
 	if l.format, l.start = locate(l.text); l.format == formatNone {
-		return timestamp{}, ""
+		return 0, clock{}
 	}
 	q.probe.parse(&l)
 	rec := &q.probe.Record
-	return timestamp{at: rec.At - rec.Zone, coarse: rec.Coarse}, rec.Writer
+	return rec.At - rec.Zone, clock{rec.Writer + string(it.writer), rec.Coarse, rec.NoYear, rec.Zoned}
 }
 
 // sortEntries sorts the held entries by the export's timestamps. These often have only millisecond precision, so ties
@@ -197,19 +200,48 @@ func (q *orderedLines) sortEntries() {
 		}
 		return cmp.Or(cmp.Compare(a.at, b.at), a.index-b.index)
 	})
-	for from, to := 0, 0; from < len(keys); from = to {
-		for to < len(keys) && keys[to].at == keys[from].at {
-			to++
+	sorted := make([]item, len(keys))
+	for i, k := range keys {
+		sorted[i] = q.held[k.index]
+	}
+	q.held = sorted
+	q.sortByOwnTime(func(i int, _ Time) bool { return i == 0 || keys[i].at != keys[i-1].at })
+}
+
+// sortByOwnTime sorts each part of the held items by the records' own timestamps. startsPart is called with the index
+// and the time of each item. A line without an exact time stays behind its writer's previous line.
+func (q *orderedLines) sortByOwnTime(startsPart func(index int, at Time) bool) {
+	type key struct {
+		part, record int // record is the index of the item that has the time
+		at           Time
+		index        int
+	}
+	keys, latest := make([]key, len(q.held)), map[string]int{}
+	part, direction := 0, 0
+	for i := range q.held {
+		at, source := q.ownTime(&q.held[i])
+		if source.isCoarse {
+			at = 0
 		}
-		exact := to-from > 1
-		for i := from; i < to && exact; i++ {
-			own, _ := q.ownTime(&q.held[keys[i].index])
-			keys[i].at, exact = own.at, own.at != 0 && !own.coarse
+		if startsPart(i, at) {
+			part++
 		}
-		if exact {
-			slices.SortStableFunc(keys[from:to], func(a, b key) int { return cmp.Compare(a.at, b.at) })
+		writer := string(q.held[i].writer)
+		previous := keys[latest[writer]]
+		keys[i], latest[writer] = key{part, i, at, i}, i
+		if at == 0 && previous.part == part {
+			keys[i].record, keys[i].at = previous.record, previous.at
+		} else if (at - previous.at).Abs() < Second {
+			direction += cmp.Compare(at, previous.at)
 		}
 	}
+	slices.SortFunc(keys, func(a, b key) int {
+		tie := a.record - b.record
+		if direction < 0 { // The lines within a second run backwards, so those with equal times do too.
+			tie = -tie
+		}
+		return cmp.Or(a.part-b.part, cmp.Compare(a.at, b.at), tie, a.index-b.index)
+	})
 	sorted := make([]item, len(keys))
 	for i, k := range keys {
 		sorted[i] = q.held[k.index]
@@ -253,41 +285,4 @@ func isInWrittenOrder(group []item) bool {
 		}
 	}
 	return false
-}
-
-// Numbering maps Record.Line, which counts lines in the order in which they were written, to the lines of the file.
-// Its zero value maps each line to itself.
-type Numbering struct {
-	runs []numberRun
-	// Lines is the number of lines in the file.
-	Lines int
-	// Counted is true if several entries share a line, so that the numbers count entries.
-	Counted bool
-}
-
-// numberRun is a range of lines whose numbers in the file are evenly spaced.
-type numberRun struct{ line, number, step int32 }
-
-func (r numberRun) numberOf(line int) int { return int(r.number) + (line-int(r.line))*int(r.step) }
-
-func (n *Numbering) add(line, number int) {
-	if len(n.runs) > 0 {
-		last := &n.runs[len(n.runs)-1]
-		if line == int(last.line)+1 {
-			last.step = int32(number) - last.number
-		}
-		if last.numberOf(line) == number {
-			return
-		}
-	}
-	n.runs = append(n.runs, numberRun{int32(line), int32(number), 1})
-}
-
-// InFile returns the number by which a report cites a line.
-func (n Numbering) InFile(line int) int {
-	i := sort.Search(len(n.runs), func(i int) bool { return int(n.runs[i].line) > line })
-	if i == 0 {
-		return line
-	}
-	return n.runs[i-1].numberOf(line)
 }

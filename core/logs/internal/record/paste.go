@@ -48,7 +48,9 @@ func (r *Reader) findRecord(l, prev *line) bool {
 			}
 			prev.more = append(prev.more, l.text...)
 		}
-		r.StrayLines++
+		if len(bytes.TrimSpace(l.text)) > 0 {
+			r.StrayLines++
+		}
 		if isEscaped(l.text) {
 			l.text = unescape(l.text)
 		}

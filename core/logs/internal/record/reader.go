@@ -49,7 +49,7 @@ const (
 type Reader struct {
 	Record     Record
 	Lines      int // the number of lines read so far
-	StrayLines int // the number of lines that were not part of a record
+	StrayLines int // the number of lines that were neither blank nor part of a record
 	Endings    []Ending
 	// Stray is an optional callback for lines that are not records but may come from etcd, such as the text
 	// of a panic. It may be called before Next has returned the preceding record.
@@ -111,6 +111,9 @@ func (r *Reader) Next() bool {
 
 // Err returns the error that stopped Next, or nil if Next reached the end of the file.
 func (r *Reader) Err() error { return r.from.from.failure() }
+
+// HasUnclearOrder reports whether the file is neither oldest first nor newest first. It is then read from the top.
+func (r *Reader) HasUnclearOrder() bool { return r.from.isUnclear }
 
 // Numbering returns the mapping from Record.Line to the file's line numbers, for the lines read so far.
 func (r *Reader) Numbering() Numbering {
