@@ -2,6 +2,7 @@ package share_test
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -41,7 +42,7 @@ func TestOwnLessonIsSharedByLink(t *testing.T) {
 	y := pagetest.NewBrowser().Open(t, "", fragment, pagetest.WithoutMotion)
 	require.Empty(t, y.Notices.Current.Text)
 	require.Equal(t, "Wer führt? 🙂", y.Lessons.Player().Title())
-	require.Equal(t, text, y.Lessons.Player().Text())
+	require.Equal(t, regexp.MustCompile(`(?m)^#.*\n`).ReplaceAllString(text, ""), y.Lessons.Player().Text())
 	require.Equal(t, x.Lessons.Player().Slide(), y.Lessons.Player().Slide())
 	require.Equal(t, "S1 has the shortest timeout. What will it do?", y.Lessons.Player().Slide().Question)
 	require.Equal(t, x.TraceHash(), y.TraceHash())
@@ -52,6 +53,57 @@ func TestOwnLessonIsSharedByLink(t *testing.T) {
 
 	y.Act(action.Share)
 	require.Equal(t, strings.Replace(shared, "lesson1.2.", "lesson1.3.", 1), y.Dialogs.Current.Values[share.ValueLesson], "the lesson can be shared again")
+}
+
+const commented = "# private 1\nglassraft 1\ntitle L\nadd-nodes 3 voters=(1,2,3)\n# private 2\nsay Hello.\n  #1 is text.\n" +
+	"# private 3\n  campaign 1\n\n \u200b # private 4\nsay Bye.\n# private 5"
+
+func TestEveryLinkToALessonOmitsItsComments(t *testing.T) {
+	t.Parallel()
+	x := pagetest.Written(t, commented)
+	x.Act(action.LessonNext)
+	x.Act(action.Share)
+	x.Window.TakeRequests()
+	require.NoError(t, x.Update(app.Act{ID: action.ShareAs, Arg: share.WayQRCode}))
+	code, values := x.Window.TakeRequests()[0].(browser.DrawQRCode).Text, x.Dialogs.Current.Values
+	for _, address := range []string{values[share.ValueLesson], values[share.ValueStart], values[share.ValueEmbed], code, "#" + x.Fragment} {
+		_, fragment, _ := strings.Cut(address, "#")
+		fragment, _, _ = strings.Cut(fragment, `"`)
+		text, _, err := link.UnwrapLesson(fragment)
+		require.NoError(t, err)
+		require.NotContains(t, text, "private")
+
+		y := pagetest.NewBrowser().Open(t, "", lessonLink(t, text, 2), pagetest.WithoutMotion)
+		require.Equal(t, x.Lessons.Player().Slide(), y.Lessons.Player().Slide())
+		require.Equal(t, x.TraceHash(), y.TraceHash())
+		require.Contains(t, y.Lessons.Player().TextAt(1), "#1 is text.")
+		require.False(t, y.Share.OmitsComments())
+	}
+}
+
+func TestTheAuthorKeepsTheSpeakersNotes(t *testing.T) {
+	t.Parallel()
+	for name, x := range map[string]*pagetest.Tab{
+		"the editor":    pagetest.Written(t, commented),
+		"a link of 1.5": pagetest.NewBrowser().Open(t, "", lessonLink(t, commented, 1), pagetest.WithoutMotion),
+	} {
+		x = x.Reload().Reload()
+		require.Contains(t, x.Lessons.Notes(nil).Notes, "private 2", name)
+		text, _, err := link.UnwrapLesson(x.Fragment)
+		require.NoError(t, err)
+		require.NotContains(t, text, "private", name)
+
+		x.Act(action.Share)
+		require.NoError(t, x.Update(app.Act{ID: action.SaveLesson}))
+		require.NoError(t, x.Update(app.Act{ID: action.SaveSharedLesson}))
+		files := x.Window.TakeRequests()
+		full, shared := files[0].(browser.Download), files[1].(browser.Download)
+		require.Equal(t, text, string(shared.Bytes))
+		require.NotEqual(t, full.Name, shared.Name)
+		y := pagetest.Animated(t)
+		require.NoError(t, y.Update(app.FileOpened{Name: full.Name, Content: full.Bytes}))
+		require.Equal(t, x.Lessons.Notes(nil), y.Lessons.Notes(nil), name)
+	}
 }
 
 // An author shares the lesson after playing it to the end. Students get it from the start, without the answers.
@@ -174,9 +226,12 @@ func TestLessonTooLongForALinkIsAFile(t *testing.T) {
 	var b strings.Builder
 	b.WriteString(web.Template)
 	random := uint32(1)
-	for range 2_500 {
+	for i := range 2_500 {
+		if i%50 == 0 {
+			b.WriteString("\nsay More.\n")
+		}
 		random = random*1_664_525 + 1_013_904_223
-		fmt.Fprintf(&b, "# %x%x\n", random, random*2_654_435_761)
+		fmt.Fprintf(&b, "  %x%x\n", random, random*2_654_435_761)
 	}
 	_, err := link.WrapLesson(b.String())
 	require.ErrorIs(t, err, link.ErrLessonTooLong)

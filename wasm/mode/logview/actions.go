@@ -24,14 +24,14 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.NoArg(m.Close),
 		},
 		{
-			ID: action.CopyReport, Label: "Copy the report", Help: "Copy the report as text, for an issue or a postmortem",
-			Enabled: m.IsOpen,
-			Do:      action.Simple(func() { m.window.Send(browser.Copy{Text: m.Text(false, m.window.Address)}) }),
-		},
-		{
-			ID: action.CopyAnonymousReport, Label: "Copy without names", Help: "Copy the report without the names of members, hosts and files",
+			ID: action.CopyReport, Label: "Copy the report", Help: "Copy the report without the names of members, hosts and files",
 			Enabled: m.IsOpen,
 			Do:      action.Simple(func() { m.window.Send(browser.Copy{Text: m.Text(true, m.window.Address)}) }),
+		},
+		{
+			ID: action.CopyNamedReport, Label: "Copy with names", Help: "Copy the report with the names of members, hosts and files",
+			Enabled: m.IsOpen,
+			Do:      action.Simple(func() { m.window.Send(browser.Copy{Text: m.Text(false, m.window.Address)}) }),
 		},
 		{
 			ID: action.ShowEvidence, Help: "Show the lines that prove this, and the moment in the timeline",

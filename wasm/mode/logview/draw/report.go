@@ -60,7 +60,7 @@ func drawReportBar(b *ui.Builder, m *app.Model) {
 	}
 	buttons := b.Add(bar, "report.buttons", "div", "class", "copies")
 	b.ActionButton(buttons, m, action.CopyReport, "")
-	b.ActionButton(buttons, m, action.CopyAnonymousReport, "")
+	b.ActionButton(buttons, m, action.CopyNamedReport, "")
 	b.ActionButton(buttons, m, action.CloseLogs, "Close")
 }
 
