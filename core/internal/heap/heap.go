@@ -1,5 +1,3 @@
-// Package heap tells whether the program is about to run out of memory. It is the only part of the simulator that looks
-// at the machine, and all that can follow from its answer is that a run ends with an error instead of a crash.
 package heap
 
 import (
