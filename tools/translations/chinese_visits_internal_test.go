@@ -116,6 +116,26 @@ func visitDialogs(r *reader) {
 			}
 		}
 	}
+	visitComparisons(r)
+}
+
+// visitComparisons asks What if about runs that lead to different kinds of headline.
+func visitComparisons(r *reader) {
+	const led = "glassraft 1\nconfig checkquorum=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"
+	for run, options := range map[string]string{
+		"add-clients 2\npause 1\npropose 2 set x 1\nrun for 1s\n": "read-only=lease-based",
+		"add-clients 2\nrun for 100ms\ncrash 1\n":                 "election-tick=1000",
+		"crash 1\nrun for 600ms\npause leader\n":                  "election-tick=1000",
+		"run for 1s\n":                                            "inflight=4 max-size-per-msg=64",
+	} {
+		r.open("what if " + options)
+		require.NoError(r.t, r.Load(led+run))
+		r.do(action.WhatIf, "")
+		r.send(app.Input{Field: "more", Text: options})
+		r.send(app.Submit{})
+		require.NotNil(r.t, r.WhatIf.Comparison())
+		r.do(action.ShowMoment, "1:1:0")
+	}
 }
 
 // visitLessons plays each lesson once for each answer that its questions have, so that every answer is explained.
