@@ -54,6 +54,7 @@ var docsPictures = map[string]string{
 	"storage":   "storage.png",
 	"try":       "try.png",
 	"challenge": "challenge.png",
+	"what-if":   "whatif.png",
 	"source":    "source.png",
 	"grades":    "grades.png",
 }
@@ -191,6 +192,9 @@ func takeScreenshot(browser context.Context, url string, s scenario, v viewport)
 		"; await new Promise((done) => setTimeout(done, 1500)); return true; })()"
 	if _, err := chromedp.Run(tab, chromedp.Evaluate[bool](script, chromedp.EvalAwaitPromise)); err != nil {
 		return nil, err
+	}
+	if s.only != "" {
+		return chromedp.Run(tab, chromedp.Screenshot(s.only))
 	}
 	return chromedp.Run(tab, chromedp.CaptureScreenshot())
 }
