@@ -302,6 +302,9 @@ func (w Weather) crashEvent(n *core.Node, how core.CrashKind, t core.Time) core.
 // HasRandomFaults reports whether rough or cruel weather is at work in a cluster. Only events are saved, so it recognises
 // such weather by the link settings that it prescribes.
 func HasRandomFaults(c *core.Cluster) bool {
-	link, base := c.UsualLink(), c.Config().Link
-	return link != base && (link == Weather{Hostility: Rough}.linkSettings(base) || link == Weather{Hostility: Cruel}.linkSettings(base))
+	isAddedTo := func(base core.Link) bool {
+		rough, cruel := Weather{Hostility: Rough}.linkSettings(base), Weather{Hostility: Cruel}.linkSettings(base)
+		return c.UsualLink() != base && (c.UsualLink() == rough || c.UsualLink() == cruel)
+	}
+	return isAddedTo(c.Config().Link) || isAddedTo(c.ChosenLink())
 }
