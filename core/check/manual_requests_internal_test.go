@@ -22,7 +22,7 @@ func TestARetryLendsTheFirstAnswerToItsRequest(t *testing.T) {
 		"the retry is stale":         {doubted, ended(5, 6, core.Answered, fsm.StatusError), doubted},
 	} {
 		t.Run(name, func(t *testing.T) {
-			session := sessionKey{"a", 1}
+			session := sessionKey{client: "a", sequence: 1}
 			got := mergeRetries([]keyOperation{{operation: &row.first, session: session}, {operation: &row.retry, session: session}})
 			require.Equal(t, []keyOperation{{operation: &row.want, session: session}}, got)
 		})
