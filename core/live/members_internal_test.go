@@ -131,7 +131,9 @@ func TestRemovingALearnerEndsTheWaitForIt(t *testing.T) {
 		l := cluster(t, w, 1)[0]
 		require.ErrorIs(t, l.AddVoter(t.Context(), 0), ErrRefused)
 		time.AfterFunc(time.Second, func() { _ = l.Remove(t.Context(), 2) })
-		require.ErrorContains(t, l.AddVoter(t.Context(), 2), "S2 was removed before it answered")
+		err := l.AddVoter(t.Context(), 2)
+		require.EqualError(t, err, "S2 was removed before it answered")
+		require.NotErrorIs(t, err, ErrInDoubt)
 		require.Empty(t, l.Members().Learners)
 	})
 }
@@ -145,7 +147,7 @@ func TestARemovalThatLeavesNoActiveMajorityCanBeRetried(t *testing.T) {
 		time.Sleep(time.Second)
 		for _, n := range []*Node{healthy, l} {
 			err := l.Remove(t.Context(), n.config.ID)
-			require.ErrorContains(t, err, fmt.Sprintf("no active majority: the leader hasn't heard from [%v]", down.config.ID))
+			require.ErrorContains(t, err, fmt.Sprintf("no active majority: the leader is waiting for [%v]", down.config.ID))
 			require.NotErrorIs(t, err, ErrRefused)
 			require.NotErrorIs(t, err, ErrInDoubt)
 		}
@@ -153,6 +155,20 @@ func TestARemovalThatLeavesNoActiveMajorityCanBeRetried(t *testing.T) {
 		require.NoError(t, down.Restart())
 		time.Sleep(time.Second)
 		require.NoError(t, l.Remove(t.Context(), healthy.config.ID))
+	})
+}
+
+func TestARemovalDoesNotRelyOnAVoterThatAnswersOnlyHeartbeats(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		l, f := roles(t, cluster(t, w, 1, 2))
+		write(t, l, "set x 1")
+		w.drop(func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgSnap })
+		start(t, Config{ID: 3, Transport: w})
+		require.NoError(t, l.AddVoter(t.Context(), 3))
+		time.Sleep(time.Second)
+		require.True(t, l.Status().Peers[3].Active)
+		require.ErrorIs(t, l.Remove(t.Context(), f.config.ID), errNoMajority)
+		write(t, l, "set x 2")
 	})
 }
 
