@@ -132,13 +132,13 @@ func (q *orderedLines) decideOrder() {
 }
 
 // logStarts returns a function for sortByOwnTime that finds where the next of several concatenated logs begins, so that
-// they aren't merged. That is where the clock falls back beyond the start of its latest forward stride.
+// they aren't merged. A new log begins with a line that is older than the stride before the current one; see trend.
 func logStarts() func(int, Time) bool {
 	var floor, strideStart Time
 	return func(_ int, at Time) bool {
-		isStart := at != 0 && (floor == 0 || at < floor)
+		isStart := at != 0 && at < floor
 		switch {
-		case isStart:
+		case isStart || at != 0 && floor == 0: // There is no earlier stride yet, so tolerate a minute of disorder.
 			floor, strideStart = at-Minute, at
 		case at > strideStart+strideMin:
 			floor, strideStart = strideStart, at
@@ -209,12 +209,14 @@ func (q *orderedLines) sortEntries() {
 }
 
 // sortByOwnTime sorts each part of the held items by the records' own timestamps. startsPart is called with the index
-// and the time of each item. A line without an exact time stays behind its writer's previous line.
+// and the time of each item. A line without an exact time stays behind its writer's previous line. If a
+// part begins with records that have only seconds, as raft's do in etcd 3.4, they stay in front of the next line.
 func (q *orderedLines) sortByOwnTime(startsPart func(index int, at Time) bool) {
 	type key struct {
 		part, record int // record is the index of the item that has the time
 		at           Time
 		index        int
+		isCoarse     bool
 	}
 	keys, latest := make([]key, len(q.held)), map[string]int{}
 	part, direction := 0, 0
@@ -228,11 +230,16 @@ func (q *orderedLines) sortByOwnTime(startsPart func(index int, at Time) bool) {
 		}
 		writer := string(q.held[i].writer)
 		previous := keys[latest[writer]]
-		keys[i], latest[writer] = key{part, i, at, i}, i
+		keys[i], latest[writer] = key{part, i, at, i, source.isCoarse}, i
 		if at == 0 && previous.part == part {
 			keys[i].record, keys[i].at = previous.record, previous.at
 		} else if (at - previous.at).Abs() < Second {
 			direction += cmp.Compare(at, previous.at)
+		}
+	}
+	for i := len(keys) - 2; i >= 0; i-- {
+		if k, next := &keys[i], keys[i+1]; k.at == 0 && k.isCoarse && k.part == next.part {
+			k.record, k.at = next.record, next.at
 		}
 	}
 	slices.SortFunc(keys, func(a, b key) int {

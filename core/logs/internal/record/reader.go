@@ -112,7 +112,8 @@ func (r *Reader) Next() bool {
 // Err returns the error that stopped Next, or nil if Next reached the end of the file.
 func (r *Reader) Err() error { return r.from.from.failure() }
 
-// HasUnclearOrder reports whether the file is neither oldest first nor newest first. It is then read from the top.
+// HasUnclearOrder reports whether the beginning of the file is neither oldest first nor newest first. The file is then
+// read from the top.
 func (r *Reader) HasUnclearOrder() bool { return r.from.isUnclear }
 
 // Numbering returns the mapping from Record.Line to the file's line numbers, for the lines read so far.
