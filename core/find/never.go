@@ -101,7 +101,7 @@ func (w World) reportOtherFailure(t T, result Result, c script.Condition, failur
 		}
 		snapshotsDiffer = snapshotsDiffer || differ
 	}
-	if orPanic, counts := OrPanic(c); counts && result.Panicked.Seed != 0 {
+	if orPanic, panicsCount := OrPanic(c); panicsCount && result.Panicked.Seed != 0 {
 		w.reportFound(t, result.Panicked, orPanic, failures)
 	} else if snapshotsDiffer && c.AboutSafety() {
 		t.Errorf("%v", errNeedsState)

@@ -21,8 +21,9 @@ import (
 // script doesn't end with an expect command, the condition is "not safe or any.panic != none". If the condition asks for
 // any violation, a panic fails the test too; see OrPanic. The world may omit Config, Nodes and Events.
 //
-// A fix can make commands impossible, such as the delivery of a message that is no longer sent. If the script ends with
-// an expect command, NeverAgain skips those and logs the first. Any other command that fails also fails the test.
+// A fix can make commands impossible, such as the delivery of a message that is no longer sent. NeverAgain skips
+// those and logs the first, but only in a script from a search, whose title is the condition in its last line. Otherwise
+// a command that fails also fails the test, because it may be mistyped.
 //
 // Like Never, it logs which checks were off or incomplete, and fails the test if it can't tell whether the bug is there:
 //
@@ -67,7 +68,7 @@ func NeverAgain(t T, w World, text string) {
 		t.Errorf("%v", err)
 		return
 	}
-	if stated.Stated() {
+	if stated.Stated() && strings.Contains(text, strings.TrimSpace(titleLine(stated))) {
 		if skipped := removeImpossibleCommands(w.machine(), file); skipped != nil {
 			t.Logf("note: the run no longer goes as in the script, so impossible commands were skipped, first %v", skipped)
 		}
@@ -172,8 +173,8 @@ func unindented(text string) string {
 }
 
 // cutCondition removes the commands that describe the failure: those at the end of a script, and those that expect a
-// panic on the way. It returns the condition of the final expect command, if there is one, and the properties that the
-// removed commands name.
+// panic or a violation on the way. It returns the condition of the last expect command, if the script ends with one, and
+// the properties that the expect commands at its end name.
 func cutCondition(file *script.File) (c script.Condition, properties []check.Property) {
 	isQuiet := func(command script.Command) bool {
 		_, is := command.Action.(script.Quiet)

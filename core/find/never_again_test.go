@@ -107,11 +107,12 @@ func TestNeverAgainSkipsWhatAFixHasMadeImpossible(t *testing.T) {
 	const rest = "stabilize\n" + script.ExpectPanic + "\nrestart 1\ndeliver 1.9 now\n"
 	require.Contains(t, againErrors(t, find.Usual(), removesItself+rest+"expect not safe\n"), "removed all voters")
 	test := &listener{T: t}
-	find.NeverAgain(test, find.Usual(), singleLeader+rest+"expect not safe\n")
+	find.NeverAgain(test, find.Usual(), singleLeader+rest+"title not safe\nexpect not safe\n")
 	require.Empty(t, test.errors)
 	require.Contains(t, test.logs, "impossible commands were skipped, first line 7: ")
 	require.Contains(t, againErrors(t, find.Usual(), singleLeader+"restart 1\n"), "node is up", "this script describes no bug")
-	require.Contains(t, againErrors(t, find.Usual(), singleLeader+"restart 2\nexpect not safe\n"), "no such node")
+	require.Contains(t, againErrors(t, find.Usual(), singleLeader+"restart 2\ntitle not safe\nexpect not safe\n"), "no such node")
+	require.Contains(t, againErrors(t, find.Usual(), singleLeader+"deliver 1.9 now\nexpect not safe\n"), "no such message", "no search wrote this script")
 }
 
 // An injected bug stands in for one in the library. To fix it, the test removes its option from the script.

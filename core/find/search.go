@@ -237,7 +237,8 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 		if known != "" {
 			return // A goal that is reached because of a known fault doesn't count.
 		}
-		if o.panicked == 0 && r.Cluster.Events() == o.events && r.hasJustPanicked() { // Final faults are not part of o.events.
+		hasFinalFaults := r.Cluster.Events() > o.events // Shrink couldn't replay a panic in those.
+		if o.panicked == 0 && !hasFinalFaults && r.hasJustPanicked() {
 			o.panicked = o.events
 		}
 		for _, i := range reached {

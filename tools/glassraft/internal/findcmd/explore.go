@@ -36,7 +36,7 @@ func (f *findCommand) explore(ctx context.Context) error {
 		fmt.Fprintf(f.stderr, "%s: %s\n", english.Count(r.Depth, "event"), english.Count(r.States, "state"))
 	})
 	foundNothing := result.Witness == nil && err == nil && ctx.Err() == nil
-	if orPanic, counts := find.OrPanic(f.conditions[0]); counts && foundNothing && result.HasPanic {
+	if orPanic, panicsCount := find.OrPanic(f.conditions[0]); panicsCount && foundNothing && result.HasPanic {
 		fmt.Fprintf(f.stderr, "%v: no violation was found, but a node panics\n", f.conditions[0])
 		f.conditions[0] = orPanic
 		result, err = small.Explore(ctx, find.When(orPanic), f.exhaustive.depth, nil)

@@ -59,8 +59,8 @@ The runs are numbered, and a run with a given number is always the same, however
 you interrupt the search. If a safety check was turned off or inconclusive in some runs, find prints a note.
 
 Exit status: like a test, and unlike grep, find fails if it finds something. The status is 0 if no run was found, 1 if one was
-found, 2 if the command line or a file is invalid or the search failed, and 130 after an interrupt. With -merge, it is 3 if no
-run was found and a shard is missing, unfinished or has to be searched again.
+found, 2 if the command line or a file is invalid or the search failed, and 130 after an interrupt. It is 3 if no run was
+found, but -merge lacks a shard or has an unfinished one, or an earlier release's results have to be searched again.
 `
 
 // Upper limits of the flags -runs, -cores and -shard. They are far above any practical value.
