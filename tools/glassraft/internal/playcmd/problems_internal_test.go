@@ -57,6 +57,16 @@ func TestAnUnexpectedProblemFailsUntilTheAdviceIsFollowed(t *testing.T) {
 	}
 }
 
+func TestAnExpectAfterAgainIsAboutTheSecondRun(t *testing.T) {
+	t.Parallel()
+	const secondRun = "again\npartition 1,2 | 3\npropose 1 set x 1\nstabilize\ncrash 1\ncrash 2\nwipe-disk 2\nrestart 2\n" +
+		"heal\ncampaign 3\nstabilize\nexpect not safe\n"
+	status, _, errs := played(t, written(t, twoLeaders+secondRun))
+	require.Equal(t, cli.StatusFailed, status, errs)
+	require.Contains(t, errs, "after the command in line 6: expect not safe")
+	printed(t, "play", written(t, twoLeaders+"expect not safe\n"+secondRun))
+}
+
 func TestEveryViewOfAFailingScriptIsStillPrinted(t *testing.T) {
 	t.Parallel()
 	file := written(t, panicking+"say The end.\n")
@@ -79,7 +89,9 @@ func TestAPanicInARecordedOutputIsExpected(t *testing.T) {
 	require.Equal(t, cli.StatusFailed, status)
 	require.Equal(t, 1, strings.Count(errs, "S1 panics"), errs)
 	require.Contains(t, errs, "play -rewrite")
-	played(t, "-rewrite", file)
+	_, _, errs = played(t, "-rewrite", file)
+	require.Contains(t, errs, "play will accept it")
+	require.NotContains(t, errs, "play -rewrite", "the user has just followed that advice")
 	printed(t, "play", file)
 
 	text, err := os.ReadFile(file)
