@@ -57,8 +57,8 @@ func messagesAbout(text string) (messages []string) {
 func TestOtherMistakesAreNotBlamedOnADirection(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		"say One.\ncard 2\n  crash x\n":        "script:4: crash: ",
-		"ask Who?\n  + S1\ncard 2\n":           "script:2: ask: expected at least two answers",
+		"say One.\ncard 2\n  crash x\n":       "script:4: crash: ",
+		"ask Who?\n  + S1\ncard 2\n":          "script:2: ask: expected at least two answers",
 		"say It will\n  show what.\ncard x\n": "script:4: card: ",
 	} {
 		messages := messagesAbout("glassraft 1\n" + text)
