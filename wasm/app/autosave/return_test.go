@@ -145,3 +145,23 @@ func TestWithoutLocksATabKeepsItsPlaceWhenAnotherGoesOn(t *testing.T) {
 	require.Equal(t, x.TraceHash(), x.Reload().TraceHash())
 	require.ElementsMatch(t, ids, freePlayRuns(y))
 }
+
+// Reloading the host page clears the frame's history entry, so the frame starts with its link again.
+func TestWorkInAFrameOutlivesAReloadOfItsHost(t *testing.T) {
+	t.Parallel()
+	sender := pagetest.NewBrowser().Open(t, "", "")
+	sender.Work(5)
+	fragment, err := sender.Share.Fragment()
+	require.NoError(t, err)
+	for _, isFrame := range []bool{true, false} {
+		in := func(s *app.Start) { s.Window.IsFrame, s.Window.Embedded = isFrame, isFrame }
+		x := pagetest.NewBrowser().Open(t, "", fragment, in)
+		x.Work(5)
+		x.Close()
+		want := sender.TraceHash() // In a tab, the user has opened the link again.
+		if isFrame {
+			want = x.TraceHash()
+		}
+		require.Equal(t, want, x.Browser.Open(t, x.Run, fragment, in).TraceHash())
+	}
+}
