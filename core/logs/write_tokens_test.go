@@ -2,6 +2,7 @@ package logs_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,7 +13,8 @@ import (
 func TestNoReportQuotesAToken(t *testing.T) {
 	t.Parallel()
 	const text, json = "2026-03-02 09:55:52.020041 ", `{"level":"warn","ts":"2026-03-02T09:55:52.020041Z","caller":"auth/store.go:1","msg":`
-	for _, token := range []string{"eyJhbGciOiJSUzI1NiJ9.eyJSECRET2VybmFtZSI6InJvb3QifQ.c2ln-SECRET_x", "abcdeSECRETfghij.197", "madeUpHeader.SECRET.madeUpSignature"} {
+	long := "eyJhbGciOiJIUzI1NiJ9.eyJ" + strings.Repeat("c2Vy", 80) + ".c2ln-SECRET_x"
+	for _, token := range []string{long, "eyJhbGciOiJSUzI1NiJ9.eyJSECRET2VybmFtZSI6InJvb3QifQ.c2ln-SECRET_x", "abcdeSECRETfghij.197", "madeUpHeader.SECRET.madeUpSignature"} {
 		for _, format := range []string{
 			text + "W | auth: invalid auth token: %s",
 			text + "W | auth: invalid jwt token: %s",

@@ -35,7 +35,8 @@ func HideTokens(text string) string {
 // looksLikeToken reports whether a word is a JWT, or one of etcd's simple tokens: 16 letters, a dot and an index.
 func looksLikeToken(word string) bool {
 	random, index, _ := strings.Cut(strings.TrimRight(word, "."), ".")
-	isJWT := strings.HasPrefix(word, "eyJ") && len(word) >= tokenBytesMin // {" in base64
+	// The first two parts of a JWT begin with {" in base64. The second gives away a token inside a path or a URL.
+	isJWT := (strings.HasPrefix(word, "eyJ") || strings.Contains(word, ".eyJ")) && len(word) >= tokenBytesMin
 	isNumber := index != "" && strings.Trim(index, "0123456789") == ""
 	isLetters := !strings.ContainsFunc(strings.ToLower(random), func(c rune) bool { return c < 'a' || c > 'z' })
 	return isJWT || len(random) == tokenBytesMin && isLetters && isNumber

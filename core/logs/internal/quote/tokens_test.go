@@ -13,6 +13,7 @@ func TestHideTokens(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		"deleting token abcdefghijklmnop.12 for user root": "deleting token (token left out) for user root",
+		"GET /auth/eyJhbGciOiJSUzI1NiJ9.eyJ9.c2ln failed":  "GET (token left out) failed",
 		`"x":"eyJhbGciOiJSUzI1NiJ9.e30.c2ln","y":1`:        `"x":"(token left out)","y":1`,
 	} {
 		require.Equal(t, want, quote.HideTokens(text))

@@ -9,6 +9,7 @@ import (
 
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/record"
 )
 
@@ -192,17 +193,21 @@ func isBlank(c byte) bool { return c == ' ' || c == '\t' || c == '\n' }
 func (ws *warningStore) currentTemplate(w severity) Template {
 	keep := func(words [][]byte) (kept []string) {
 		for _, word := range words {
-			kept = append(kept, english.ClipMiddle(string(word), wordBytesMax))
+			kept = append(kept, shorten(string(word)))
 		}
 		return kept
 	}
 	return Template{string(ws.key), w, keep(ws.message), keep(ws.errorWords)}
 }
 
+// shorten returns a word as a template keeps it. It hides tokens first, because the end of a clipped token can't be
+// recognised later.
+func shorten(word string) string { return english.ClipMiddle(quote.HideTokens(word), wordBytesMax) }
+
 // generalise replaces each of a template's words with Wildcard if another line has a different word in that position.
 func generalise[Word string | []byte](words []string, other []Word) {
 	for i, word := range words {
-		if word != Wildcard && word != string(other[i]) && word != english.ClipMiddle(string(other[i]), wordBytesMax) {
+		if word != Wildcard && word != string(other[i]) && word != shorten(string(other[i])) {
 			words[i] = Wildcard
 		}
 	}
