@@ -46,6 +46,7 @@ func TestWildcardsInFileArgumentsAreExpandedOnWindows(t *testing.T) {
 		"logs [a].*":                 "[a].txt",
 		"grade Week3/*.txt":          "Week3/BOB.TXT Week3/Émile.txt",
 		"grade week?/é*":             "Week3/Émile.txt",
+		"grade */bob.txt":            "Week3/BOB.TXT",
 		"logs x?":                    "x?",
 		"logs *.gz":                  "*.gz",
 		"grade index.html?lang=zh#a": "index.html?lang=zh#a",
