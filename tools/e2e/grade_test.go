@@ -127,6 +127,7 @@ func TestAnEncodingIsChosenAndAQuestionAnswered(t *testing.T) {
 	p.WaitUntil(t, query(testID("fill-status"))+".textContent.startsWith('0 cells')")
 	p.press("grade-accept-0-0")
 	p.WaitUntil(t, query(testID("fill-change"))+" !== null")
+	p.WaitUntil(t, "document.activeElement === "+query(testID("grade-assign-0-0")))
 	_, content := p.Download(t, func() { p.clickOnly(testID("grade-save-filled")) })
 	require.Equal(t, "Name,ID,HW (max 5)\nZo\xeb Lee,0041901,5\nSam Roe,0041902,\n", string(content))
 }

@@ -10,6 +10,8 @@ export const isShown = (element) => element.getClientRects().length > 0;
 let moved = null; // the element to which the current patch has moved the focus
 /** @type {Element[]} */
 let regions = []; // around the keyboard's focus before the patch, innermost first
+/** @type {Element | null} */
+let item = null; // the list item that had the focus before the patch
 let suggestionHadFocus = false;
 
 /**
@@ -101,6 +103,7 @@ export const rememberFocus = () => {
   const focused = document.activeElement?.matches(":focus-visible") ? document.activeElement : null;
   suggestionHadFocus ||= focused?.matches(".suggestions *") ?? false;
   moved = null;
+  item = document.activeElement?.closest("li") ?? null;
   regions = [];
   for (let around = focused?.parentElement; around; around = around.parentElement) {
     if (around.matches("div[role=group], section, nav, header, main")) {
@@ -109,6 +112,16 @@ export const rememberFocus = () => {
       regions.push(...document.querySelectorAll("main"));
     }
   }
+};
+
+/**
+ * Gives the focus to a dialog's first control. If the focus was in a list item that remains, it stays in that item.
+ * @param {HTMLDialogElement} dialog
+ */
+export const refocusDialog = (dialog) => {
+  const controls = "input, select, textarea, button";
+  const nearby = dialog.contains(item) ? item?.querySelector(controls) : null;
+  moveFocus(nearby ?? dialog.querySelector(controls));
 };
 
 /** Restores the focus if the patch has removed its element, and scrolls a newly focused element into view. */

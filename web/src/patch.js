@@ -4,7 +4,7 @@
 // wasm/scene/doc.go has a table of all data- attributes. Text is only ever set as text, and everything that could run or load
 // something is refused. So no text from a link or a file becomes code, whatever the Go program does with it.
 
-import { keepFocus, moveFocus, rememberFocus, showModal } from "./focus.js";
+import { keepFocus, moveFocus, refocusDialog, rememberFocus, showModal } from "./focus.js";
 import { foldChangedWords } from "./fold.js";
 import { hasMarkedNames, hasUnbreakable, markNames } from "./names.js";
 import { followPlace } from "./place.js";
@@ -232,9 +232,9 @@ const flushDialogs = () => {
     }
   }
   pendingDialogs.clear();
-  // If a dialog replaces another one, the element that had the focus is gone.
+  // The element that had the focus may be gone, as when a dialog replaces another one.
   if (modal?.open && !modal.contains(document.activeElement)) {
-    moveFocus(modal.querySelector("input, select, textarea, button"));
+    refocusDialog(modal);
   }
 };
 
