@@ -56,7 +56,7 @@ func TestOwnLessonIsSharedByLink(t *testing.T) {
 }
 
 const commented = "# private 1\nglassraft 1\ntitle L\nadd-nodes 3 voters=(1,2,3)\n# private 2\nsay Hello.\n  #1 is text.\n" +
-	"# private 3\n  campaign 1\n\n \u200b # private 4\nsay Bye.\n# private 5"
+	"# private 3\n  campaign 1\n\n \u200b # private 4\nsay Bye.\n# private 5\n\u00a0say The end.\n# private 6"
 
 func TestEveryLinkToALessonOmitsItsComments(t *testing.T) {
 	t.Parallel()
@@ -76,6 +76,7 @@ func TestEveryLinkToALessonOmitsItsComments(t *testing.T) {
 		y := pagetest.NewBrowser().Open(t, "", lessonLink(t, text, 2), pagetest.WithoutMotion)
 		require.Equal(t, x.Lessons.Player().Slide(), y.Lessons.Player().Slide())
 		require.Equal(t, x.TraceHash(), y.TraceHash())
+		require.Equal(t, x.Lessons.Player().Steps(), y.Lessons.Player().Steps())
 		require.Contains(t, y.Lessons.Player().TextAt(1), "#1 is text.")
 		require.False(t, y.Share.OmitsComments())
 	}

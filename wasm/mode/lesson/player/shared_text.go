@@ -26,7 +26,7 @@ func (p *Model) SharedText() string {
 	}
 	for i := range p.file.Commands {
 		first, _, end := p.file.Span(i)
-		if copyBetween(first) && strings.IndexAny(lines[first], " \t") == 0 {
+		if copyBetween(first) && strings.IndexFunc(lines[first], unicode.IsLetter) > 0 {
 			b.WriteString("\n") // Without the comment, an indented command would continue the one above.
 		}
 		b.WriteString(strings.Join(lines[first:end], ""))
