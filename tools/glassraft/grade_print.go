@@ -132,7 +132,8 @@ func formatQuestions(book *table.Gradebook) string {
 	for _, u := range book.Questions() {
 		text += "  " + book.Question(&u) + "\n"
 	}
-	return text + "Put the header and the lines that are right into a file, and run grade again with -assign FILE:\n" + strings.TrimPrefix(book.Answers, "\ufeff")
+	text += "To say yes, copy a result's lines from below into your file of matches. A new file needs the header too.\n"
+	return text + "Then run grade again with -assign FILE:\n" + strings.TrimPrefix(book.Answers, "\ufeff")
 }
 
 // countIdentical returns the number of results that are identical to another one.

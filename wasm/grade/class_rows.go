@@ -101,7 +101,7 @@ func (k *classList) findLabels(names []string) []bool {
 	for i, row := range k.rows {
 		cells := slices.DeleteFunc(row.filled(k.personal), func(cell string) bool { return isPlaceholder(cell) || len(words(cell)) == 0 })
 		hasHandedIn := slices.ContainsFunc(cells, func(cell string) bool { return handedIn[sortedWords(cell)] })
-		isLabel[i] = len(cells) == 0 || (isSummary(cells) || row.isTotal) && !hasHandedIn
+		isLabel[i] = len(cells) == 0 || (isSummary(cells) || k.isTotal(row)) && !hasHandedIn
 		if isLabel[i] || len(cells) != 1 {
 			continue
 		}
@@ -167,7 +167,7 @@ func (k *classList) recordLabelRow(row sheetRow) {
 		k.pointsRow = row
 	}
 	mayNameSomebody := strings.ContainsFunc(text, unicode.IsLetter) || looksLikeID(text)
-	if mayNameSomebody && labelOf(text) == labelNone && !row.isTotal {
+	if mayNameSomebody && labelOf(text) == labelNone && !k.isTotal(row) {
 		k.skipped = append(k.skipped, row)
 	}
 }

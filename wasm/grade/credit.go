@@ -13,7 +13,7 @@ import (
 func (r *roster) credit(v evidence, students []int) match {
 	fitting := slices.DeleteFunc(slices.Clone(v.all), func(c clue) bool { return !overlap(c.students, students) })
 	first := fitting[0]
-	m := match{students: students, others: first.otherStudents, mainClue: first, isCertain: first.isGroup() || r.isOnRecord(v, students)}
+	m := match{students: students, others: first.otherStudents, mainClue: first, isCertain: first.isGroup() || r.isCertain(v, students)}
 	for _, c := range v.all {
 		switch fits := overlap(c.students, students); {
 		case fits && c.origin == first.origin:
@@ -27,7 +27,8 @@ func (r *roster) credit(v evidence, students []int) match {
 		m.remarks = append(m.remarks, say.Fill("It counts for each member of “{group}”.", quoted(first.text)))
 	} else {
 		m.doubtMatchingClues(fitting)
-		m.doubtUnsafeText(v, fitting)
+		m.doubtNickname(v, fitting)
+		m.doubtUnreadableName(fitting)
 	}
 	if !first.isGroup() && !v.hasRecordOf(students) {
 		r.doubtPath(&m, v)
@@ -36,9 +37,10 @@ func (r *roster) credit(v evidence, students []int) match {
 	return m
 }
 
-// isOnRecord reports whether a listed email address or an LMS's uploader identifies the students beyond doubt. It is
-// stricter than hasRecordOf: an uploader needs a listed ID, or a name that is exactly the listed one.
-func (r *roster) isOnRecord(v evidence, students []int) bool {
+// isCertain reports whether a listed email address or an LMS's uploader identifies the students beyond doubt. It is
+// stricter than hasRecordOf: an uploader needs a listed ID, or exactly the listed name. An uploader's whole name is a
+// kindSender clue. A kindName clue may be only a part of it.
+func (r *roster) isCertain(v evidence, students []int) bool {
 	isForeignID := v.student.isFromCanvas && !r.isCanvas // Canvas's own IDs can equal student IDs by chance.
 	hasListedID := !isForeignID && overlap(students, union(r.byID.find(idKeys(student{ids: v.student.ids})...), r.byNumber[v.student.number]))
 	return slices.ContainsFunc(v.external, func(c clue) bool {
@@ -48,16 +50,21 @@ func (r *roster) isOnRecord(v evidence, students []int) bool {
 	})
 }
 
-// doubtUnsafeText adds a doubt if the only clue is a login that was typed or capitalised as a name, since one student's
-// login can be another's nickname. It also doubts a name with characters that couldn't be decoded.
-func (m *match) doubtUnsafeText(v evidence, clues []clue) {
+// doubtNickname adds a doubt if the only clue is a login that was typed or capitalised as a name, since one student's
+// login can be another's nickname.
+func (m *match) doubtNickname(v evidence, clues []clue) {
 	first := clues[0]
 	isLoneWord := !slices.ContainsFunc(clues, func(c clue) bool { return !c.mayBeWord })
-	if isLoneWord && (strings.EqualFold(first.text, v.typedName()) || capitalised.MatchString(first.text)) {
+	isTyped := slices.Contains(words(v.typedName()), strings.Join(words(first.text), ""))
+	if isLoneWord && (isTyped || capitalised.MatchString(first.text)) {
 		m.addDoubt(say.Fill("“{name}” is this student's login, but may be a classmate's nickname.", quoted(first.text)))
 	}
+}
+
+// doubtUnreadableName adds a doubt if a match rests on a name with characters that couldn't be decoded.
+func (m *match) doubtUnreadableName(clues []clue) {
 	hasID := slices.ContainsFunc(clues, func(c clue) bool { return c.hasID || c.hasMail })
-	if !hasID && strings.ContainsRune(first.text+first.context, utf8.RuneError) {
+	if !hasID && strings.ContainsRune(clues[0].text+clues[0].context, utf8.RuneError) {
 		m.addDoubt(say.Text("Part of its name can't be read."))
 		m.isCertain = false
 	}

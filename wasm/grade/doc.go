@@ -28,7 +28,7 @@
 //	identifier  a listed email address, ID, login, full name or group name
 //	clue        an identifier found in a submission, or its sender or uploader, with the students that it matches
 //	stray       words in a path that aren't a clue but suggest another student, such as a surname alone
-//	doubt       a sign that a submission may belong to somebody else; it turns the match into a question
+//	doubt       a sign that a submission is somebody else's; unless the match is certain, it becomes a question
 //	question    a submission with a likely student, who is credited only if the teacher confirms it
 //
 // In the code, heading means one column's header, and header means the whole header row.

@@ -28,7 +28,8 @@ func validateEncoding(name string) error {
 // padding holds the characters that old programs append to a text file.
 const padding = "\x00\x1a"
 
-// isUnicode reports whether a file is in UTF-8, or in UTF-16 with a byte order mark. Without a mark, UTF-16 has zero bytes.
+// isUnicode reports whether a file is in UTF-8, or in UTF-16 with a byte order mark. UTF-16 without a mark
+// can be valid UTF-8, but it contains NUL bytes.
 func isUnicode(content []byte) bool {
 	text := strings.TrimRight(filekind.Text(content), padding)
 	return utf8.ValidString(text) && !strings.Contains(text, "\x00")
@@ -39,15 +40,15 @@ func (r *reader) decode(name string, content []byte) (string, error) {
 	if err := checkFormat(content); err != nil {
 		return "", err
 	}
-	text := filekind.Text(content)
-	if !isUnicode(content) {
+	text, needsEncoding := filekind.Text(content), !isUnicode(content)
+	if needsEncoding {
 		text = r.fromChosenEncoding(text)
 	}
 	text = strings.TrimRight(text, padding)
 	if strings.Contains(text, "\x00") && !hasLink(text, resultPrefix) {
 		return "", errBinary
 	}
-	if !isUnicode(content) {
+	if needsEncoding {
 		r.noteEncoding(name)
 	}
 	return text, nil

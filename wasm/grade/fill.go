@@ -211,7 +211,7 @@ func (g *gradebook) sum(student int, scores []string, column int) float64 {
 	return sum
 }
 
-// exportAgain is the one risk of an import that filling in can't remove.
+// exportAgain warns of the only risk of an import that filling in can't remove.
 const exportAgain say.Text = "If you have changed a grade since you exported the class list, export it again. Otherwise the import undoes your change."
 
 // warnOfExcessPoints returns a warning for each column that is worth less than the points that the teacher gives.

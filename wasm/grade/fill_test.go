@@ -271,7 +271,7 @@ func FuzzFill(f *testing.F) {
 			return got.Gradebook.Filled
 		}
 		first := fill(class)
-		if first.Content == nil || first.IsConverted {
+		if first.Content == nil || strings.Contains(strings.Join(first.Warnings, " "), "comes back as CSV") {
 			return
 		}
 		require.Equal(t, len(first.Changes) == 0, class == string(first.Content))

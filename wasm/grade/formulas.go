@@ -21,10 +21,11 @@ type formula struct {
 // columnRange captures the columns of a range on the same sheet, such as B2:B30 or OpenDocument's [.B2:.B30].
 var columnRange = regexp.MustCompile(`[(,; ](?:\[\.)?\$?([A-Z]+)\$?\d+:\.?\$?([A-Z]+)`)
 
-// isTotal reports whether a formula is about a range in its own column, as a class average is.
+// isTotal reports whether a formula is about a range in its own column, as a class average is. In the first
+// column, such a formula numbers the rows instead.
 func (f formula) isTotal() bool {
 	match := columnRange.FindStringSubmatch(f.text)
-	return match != nil && match[1] == match[2] && match[1] == letterOf(f.column)
+	return f.column > 0 && match != nil && match[1] == match[2] && match[1] == letterOf(f.column)
 }
 
 // markFormulas records formulas in the rows that they compute. Call it after all cells are set.
@@ -33,7 +34,7 @@ func (b *sheetBuilder) markFormulas(formulas []formula) {
 		i, _ := slices.BinarySearchFunc(b.rows, f.row, func(r sheetRow, number int) int { return r.number - number })
 		for ; i < len(b.rows) && b.rows[i].number < f.row+f.rows && b.cells <= cellsMax; i++ {
 			r := &b.rows[i]
-			r.isTotal = r.isTotal || f.isTotal()
+			r.hasTotal = r.hasTotal || f.isTotal()
 			for column := f.column; column < f.column+f.columns && b.cells <= cellsMax; column++ {
 				r.formulas = append(r.formulas, column)
 				b.cells++
@@ -42,8 +43,16 @@ func (b *sheetBuilder) markFormulas(formulas []formula) {
 	}
 }
 
+// isTotal reports whether a row summarises the class. An excused student may be given the class average too, so a row
+// with an ID, an email address or a typed grade doesn't.
+func (k *classList) isTotal(row sheetRow) bool {
+	identifies := func(i int) bool { return looksLikeID(row.cell(i)) || looksLikeAddress(row.cell(i)) }
+	isStudents := func(i int) bool { return !slices.Contains(k.personal, i) || identifies(i) }
+	return row.hasTotal && !slices.ContainsFunc(row.typedColumns(), isStudents)
+}
+
 // typedValuesSuffix renames a column that has lost its formulas, so that no import takes its empty cells for erased grades.
-const typedValuesSuffix = " (typed values only)"
+const typedValuesSuffix = "(typed values only)"
 
 // withoutFormulas removes the computed rows and columns from the class list's sheet, which it modifies, and says what it
 // has left out. It keeps the filled columns, those that identify students, and each value that was typed for a student.
@@ -72,7 +81,7 @@ func (k *classList) withoutFormulas(rows sheet, filled []int) (rest sheet, notes
 			case isMixed && isStudent[row.number] && slices.Contains(row.formulas, i):
 				cell = ""
 			case isMixed && isHeader && cell != "":
-				cell += typedValuesSuffix
+				cell += " " + typedValuesSuffix
 			}
 			cells = append(cells, cell)
 		}
@@ -114,7 +123,8 @@ func (k *classList) describeOmissions(columns, mixed []int, rows []string) (note
 			"Rows {rows} are left out, because their formulas could be out of date.", say.List(rows)))
 	}
 	for _, column := range k.describeColumns(mixed) {
-		notes = append(notes, say.Fill("In column {column}, the formulas are left out. The typed values stay, under a new header.", column))
+		notes = append(notes, say.Fill("In column {column}, the formulas are left out. The typed values stay, and the header now ends in “{suffix}”.",
+			column, say.Verbatim(typedValuesSuffix)))
 	}
 	return notes
 }

@@ -52,6 +52,14 @@ func TestAFilledWorkbookHasNoOutdatedTotals(t *testing.T) {
 			[]string{"Name|Lab|HW", "Sam Roe|4", "Kim Lee|2", "Meðaltal|3=AVERAGE(B2:B3)|0=AVERAGE(C2:C3)"},
 			"Name,Lab,HW\nSam Roe,4,10\nKim Lee,2,\n", "Row 4 is left out",
 		},
+		"an excused student who gets the average": {
+			[]string{"Name|Lab|Quiz|HW", "Sam Roe|4|6", "Kim Lee|2|6=AVERAGE(C2:C2)"},
+			"Name,Lab,Quiz (typed values only),HW\nSam Roe,4,6,10\nKim Lee,2,,\n", "In column C “Quiz”",
+		},
+		"rows that are numbered by a formula": {
+			[]string{"No.|Name|HW", "1=ROWS(A$2:A2)|Sam Roe", "2=ROWS(A$2:A3)|Kim Lee", "3=ROWS(A$2:A4)|Ada Fox"},
+			"No.,Name,HW\n1,Sam Roe,10\n2,Kim Lee,\n3,Ada Fox,\n", "no formats or formulas",
+		},
 		"a computed heading": {
 			[]string{"Name|HW=X1", "Sam Roe"}, "Name,HW\nSam Roe,10\n", "no formats or formulas",
 		},

@@ -23,12 +23,12 @@ type checked struct {
 type gradebook struct {
 	roster       *roster
 	assignments  []assignment
-	handedIn     [][]*checked        // by student
-	mentionedIn  [][]*checked        // by student: submissions that point to them but aren't credited to them
-	unattributed []*checked          // submissions that could be anybody's
-	teamNotes    [][]string          // by student: the questions of askAboutTeamMates
-	byPhrase     map[string]*checked // maps a phrase's groupKey to the first result that contains it
-	seeds        map[solution][]int  // for each quiz seed, the students who used it
+	handedIn     [][]*checked           // by student
+	mentionedIn  [][]*checked           // by student: submissions that point to them but aren't credited to them
+	unattributed []*checked             // submissions that could be anybody's
+	teamNotes    [][]string             // by student: notes about the results of their team-mates
+	byPhrase     map[phraseKey]*checked // the first result that contains a phrase
+	seeds        map[solution][]int     // for each quiz seed, the students who used it
 }
 
 // assignment is one of the teacher's challenges, as a column of the gradebook.
@@ -45,7 +45,7 @@ func (r *reader) makeGradebook(k *roster, set *challengeSet, submissions []check
 		handedIn:    make([][]*checked, len(k.students)),
 		mentionedIn: make([][]*checked, len(k.students)),
 		teamNotes:   make([][]string, len(k.students)),
-		byPhrase:    map[string]*checked{},
+		byPhrase:    map[phraseKey]*checked{},
 		seeds:       map[solution][]int{},
 	}
 	book := &table.Gradebook{Columns: k.offerGradeColumns()}
@@ -170,11 +170,11 @@ func (g *gradebook) grade(i int) table.Student {
 	notes = slices.Concat(notes, g.describeMentions(i), g.teamNotes[i])
 	row.HasResult = slices.ContainsFunc(g.handedIn[i], (*checked).isResult)
 	isUnmatched := func(r *checked) bool { return len(r.match.students) == 0 }
-	row.HasNothing = len(g.handedIn[i])+len(g.teamNotes[i]) == 0 && !slices.ContainsFunc(g.mentionedIn[i], isUnmatched)
-	if row.HasNothing && len(g.unattributed) > 0 {
-		row.HasNothing, notes = false, append(notes, g.describeUnattributed())
+	hasNoCandidate := len(g.handedIn[i])+len(g.teamNotes[i]) == 0 && !slices.ContainsFunc(g.mentionedIn[i], isUnmatched)
+	if hasNoCandidate && len(g.unattributed) > 0 {
+		notes = append(notes, g.describeUnattributed())
 	}
-	row.HasNothing = row.HasNothing && len(g.mentionedIn[i]) == 0 // A student who is mentioned may be a partner.
+	row.HasNothing = hasNoCandidate && len(g.unattributed)+len(g.mentionedIn[i]) == 0 // A student who is mentioned may be a partner.
 	row.Total, row.NeedsLook = formatPoints(total), len(notes) > 0
 	if row.HasNothing {
 		notes = slices.Insert(notes, 0, say.Text("Handed in nothing."))

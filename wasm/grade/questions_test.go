@@ -22,6 +22,8 @@ func TestADoubtfulMatchLeavesItsCellUntilTheTeacherSaysYes(t *testing.T) {
 	for name, uploads := range map[string][]string{
 		"a nickname that is a login": solvedBy(t, "1.txt", "Bob"),
 		"that nickname twice":        solvedBy(t, "bob.txt", "bob"),
+		"that nickname, decorated":   solvedBy(t, "1.txt", "bob :)"),
+		"decorated, and in the path": solvedBy(t, "bob.txt", "BOB!"),
 		"that nickname as a folder":  solvedBy(t, "Bob/hw.txt", ""),
 		"a namesake with another id": solvedBy(t, "Ann Lee 0049999.txt", "Ann Lee"),
 		"after a certain failure":    append(solvedBy(t, "Ann Lee 0049999.txt", "Ann Lee"), failed...),
@@ -62,11 +64,12 @@ func TestACertainMatchIsWrittenDespiteItsNote(t *testing.T) {
 		"an upload of a friend's":   {solvedBy(t, "Sam Roe_17_assignsubmission_file/Li Chen.txt", "Li Chen"), "-NY"},
 		"an uploader's id":          {solvedBy(t, "HW_0041903_attempt_2026-10-05-15-14-10_a.txt", "Ann Lee"), "N-Y"},
 		"an address and a nickname": {form("Sammy Lee,sam@uni.example"), "--Y"},
+		"a typed address":           {solvedBy(t, "a.txt", "sam@uni.example", "0041901.txt", "Ann Lee"), "yQy"},
 		"a late id":                 {solvedBy(t, "late/0041903.txt", "Sam Roe"), "--Y"},
 	} {
 		book, _ := bookWith(t, intoHW, class, row.uploads...)
 		require.Equal(t, row.want, marks(book), name)
-		require.Len(t, book.Filled.Changes, strings.Count(row.want, "Y"), name)
+		require.Len(t, book.Filled.Changes, strings.Count(strings.ToUpper(row.want), "Y"), name)
 	}
 }
 
@@ -122,6 +125,7 @@ func TestATeamMateWithoutAResultIsAskedAbout(t *testing.T) {
 		require.Equal(t, "yQ--", marks(bookOf(t, class, solvedBy(t, "Ann Lee/hw.txt", "Ann Lee")...)), names)
 	}
 	require.Equal(t, "yQ", marks(bookOf(t, "Name,Team\nAnn Lee,3\nLi Chen,3\n", solvedBy(t, "Ann Lee/3_hw4.txt", "Ann Lee")...)), "one team")
+	require.Equal(t, "yQ", marks(bookOf(t, "Name,Team\nAnn Lee,Red\nLi Chen,red\n", solvedBy(t, "a.txt", "Ann Lee")...)), "two spellings")
 	require.Equal(t, "y-", marks(bookOf(t, "Name,Team\nAnn Lee,-\nLi Chen,-\n", solvedBy(t, "a.txt", "Ann Lee")...)), "no team")
 
 	large := teams
@@ -143,4 +147,16 @@ func TestATeamMateIsAskedAboutForEachChallenge(t *testing.T) {
 	})
 	require.NoError(t, err)
 	require.Equal(t, []int{1, 0}, asked(got.Gradebook))
+
+	large := "Name,Team\nAnn Lee,Red\n"
+	for _, letter := range "abcdefghijkl" {
+		large += fmt.Sprintf("Bo Diaz%c,Red\n", letter)
+	}
+	got, err = grade.Grade(grade.Input{
+		Challenges: files("h", one, "i", two),
+		Class:      files("class.csv", large+"Sam Roe,Blue\n"),
+		Results:    files("Red_hw1", resultOf(one, "Ann Lee", best), "Red_hw2", resultOf(two, "Ann Lee", best)),
+	})
+	require.NoError(t, err)
+	require.Len(t, got.Gradebook.Questions(), 2, "a group of more than 12")
 }

@@ -159,10 +159,10 @@ func (r *roster) addGroups(column int) {
 		largest = max(largest, len(members[row.cell(column)]))
 	}
 	isWholeClass := largest == len(r.rows)
-	if largest < 2 || isWholeClass && largest > teamSizeMax {
+	if isWholeClass && largest > teamSizeMax {
 		return
 	}
-	areTeams := largest <= teamSizeMax && !isWholeClass
+	areTeams := largest >= 2 && largest <= teamSizeMax && !isWholeClass
 	hasGroups := groupHeading.MatchString(strings.Join(words(r.heading(column)), " "))
 	for i, row := range r.rows {
 		name := row.cell(column)

@@ -43,7 +43,7 @@ type sheetRow struct {
 	width  int // for CSV, the number of cells including trailing empty ones; otherwise 0
 
 	formulas []int // the columns in which a workbook has a formula
-	isTotal  bool  // a formula summarises its own column
+	hasTotal bool  // a formula summarises its own column
 }
 
 func (r sheetRow) hasResult() bool { return slices.ContainsFunc(r.cells, isResultCell) }

@@ -39,7 +39,7 @@ func (k *classList) rewrite(filled *table.Filled, columns []int, edits []edit) (
 	stem := strings.TrimSuffix(path.Base(k.source), extension) + "-graded"
 	if k.original.content == nil || strings.IndexByte(separators, k.original.separator) < 0 {
 		rows, omissions := k.withoutFormulas(withEdits(k.sheet, edits), columns)
-		filled.Name, filled.Content, filled.IsConverted = stem+".csv", []byte(convert(rows)), true
+		filled.Name, filled.Content = stem+".csv", []byte(convert(rows))
 		converted := say.Text("Your class list comes back as CSV in UTF-8, with the values of its cells, but no formats or formulas.")
 		filled.Warnings = slices.Concat(filled.Warnings, []string{converted}, omissions)
 		return nil

@@ -34,10 +34,7 @@ func (g *gradebook) resultOfGroup(student int, a assignment) (r *checked, name s
 		if members := g.roster.members[each.key]; len(members) <= teamSizeMax {
 			r = g.resultOf(members, a)
 		}
-		if named := g.byPhrase[groupKey(each.name)]; r == nil && named != nil && named.mayBeFor(a) {
-			r = named
-		}
-		if r != nil {
+		if r = cmp.Or(r, g.byPhrase[phraseKey{groupKey(each.name), a.knownChallenge}]); r != nil {
 			return r, each.name
 		}
 	}
@@ -58,6 +55,12 @@ func (g *gradebook) resultOf(students []int, a assignment) (best *checked) {
 	return best
 }
 
+// phraseKey is the groupKey of some words in a result, and that result's challenge.
+type phraseKey struct {
+	key       string
+	challenge *knownChallenge
+}
+
 // indexPhrases records the phrases in a result's path, row and typed name that could be group names. A number or a
 // single letter is recorded only as part of a longer phrase, such as "team 3".
 func (g *gradebook) indexPhrases(r *checked) {
@@ -66,10 +69,10 @@ func (g *gradebook) indexPhrases(r *checked) {
 		all := words(hanCharacter.ReplaceAllString(text[:min(len(text), scanBytesMax)], " $0 "))
 		for first := range all {
 			for end := first + 1; end <= min(first+nameWordsMax, len(all)); end++ {
-				phrase := strings.Join(all[first:end], "")
-				if len(phrase) >= idLengthMin && strings.ContainsFunc(phrase, unicode.IsLetter) {
-					key := groupKey(phrase)
-					g.byPhrase[key] = cmp.Or(g.byPhrase[key], r)
+				joined := strings.Join(all[first:end], "")
+				if len(joined) >= idLengthMin && strings.ContainsFunc(joined, unicode.IsLetter) {
+					p := phraseKey{groupKey(joined), r.challenge}
+					g.byPhrase[p] = cmp.Or(g.byPhrase[p], r)
 				}
 			}
 		}

@@ -72,13 +72,12 @@ func (c Column) String() string {
 
 // Filled is the teacher's class list with the scores in it.
 type Filled struct {
-	Problem     string   // why the list can't be filled; if set, the other fields are empty
-	Plan        []string // which challenge goes into which column
-	Warnings    []string // what the teacher must know before importing the file
-	Changes     []Change
-	Name        string
-	Content     []byte
-	IsConverted bool // the class list had to be converted to CSV
+	Problem  string   // why the list can't be filled; if set, the other fields are empty
+	Plan     []string // which challenge goes into which column
+	Warnings []string // what the teacher must know before importing the file
+	Changes  []Change
+	Name     string
+	Content  []byte
 }
 
 // Change is a cell that differs from the class list.
