@@ -124,7 +124,8 @@ func (x *experiment) runPair(number int, watch func() error) (p pair, err error)
 	if len(x.actions) > 0 {
 		lastAction = x.actions[len(x.actions)-1].time + delay
 	}
-	if p.end, p.isAtRest, err = runOn(sides, lastAction, x.userEnd+delay); err != nil {
+	earliest := x.userEnd + delay + 1 // A side stops just before its end, and must include the user's last instant.
+	if p.end, p.isAtRest, err = runOn(sides, lastAction, earliest); err != nil {
 		return p, err
 	}
 	for i, s := range sides {
