@@ -77,10 +77,10 @@ func TestBranchesTellTheirLength(t *testing.T) {
 		}
 		return ""
 	}
-	require.Equal(t, "102 other run: S1 crashes, from event 48, 1 event long", title())
+	require.Equal(t, "102 other run: S1 crashed; other run: S1 crashes, from event 48, 1 event long", title(), "the visible label comes first")
 	require.NoError(t, m.Update(app.Act{ID: action.GoToBranch, Arg: "102"}))
-	require.Equal(t, "49 other run: resume 3, from event 48, 53 events long", title())
+	require.Regexp(t, "^49 (.*; )?other run: resume 3, from event 48, 53 events long$", title())
 	require.NoError(t, m.Do("restart 1"))
 	require.NoError(t, m.Update(app.Act{ID: action.GoToBranch, Arg: "49"}))
-	require.Equal(t, "102 other run: S1 crashes, from event 48, 2 events long", title())
+	require.Regexp(t, "^102 (.*; )?other run: S1 crashes, from event 48, 2 events long$", title())
 }
