@@ -48,7 +48,7 @@ func (m *Model) WarnIfUnsaved() {
 func (m *Model) onLeftRunStored(e Entry, problem Problem) {
 	wasWaiting := slices.ContainsFunc(m.left, func(l Entry) bool { return l.ID == e.ID })
 	m.left = slices.DeleteFunc(slices.Clone(m.left), func(l Entry) bool { return l.ID == e.ID })
-	if problem == ProblemNone || e.ID == m.leftInFile {
+	if problem == ProblemNone {
 		if wasWaiting && len(m.left) == 0 && m.notices.Warning.Text == leftWarning {
 			m.notices.Warning = notice.Notice{}
 		}

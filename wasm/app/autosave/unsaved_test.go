@@ -38,11 +38,6 @@ func TestClosingAsksUntilRefusedWorkIsSafe(t *testing.T) {
 	x.Act(action.SaveRefusedRun)
 	require.Len(t, x.Files, 3)
 	require.False(t, x.ClosingLosesWork())
-
-	x.Work(3)
-	x.Act(action.SaveRun)
-	x.Act(action.StartOver)
-	require.False(t, x.ClosingLosesWork(), "the run that was left is in a file")
 }
 
 func TestALeftRunIsStoredOnceThereIsRoom(t *testing.T) {
