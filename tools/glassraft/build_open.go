@@ -62,12 +62,18 @@ func playForOthers(ctx context.Context, text string) (string, error) {
 			}
 		}
 	}
-	return text, playAsThePage(text)
+	p, err := player.New("", text)
+	if err != nil {
+		return "", err
+	}
+	if p.HasLesson() {
+		text = p.SharedText()
+	}
+	return text, playAsThePage(&p)
 }
 
 // playAsThePage plays a script step by step, within the page's limits.
-func playAsThePage(text string) error {
-	p, err := player.New("", text)
+func playAsThePage(p *player.Model) (err error) {
 	for err == nil && p.Cursor() < p.Len() {
 		next := p.Cursor() + 1
 		if p.HasLesson() {

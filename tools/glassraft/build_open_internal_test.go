@@ -63,7 +63,10 @@ func TestBuildOpensWhatALinkWouldContain(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, []string{"mine.txt", text}, []string{opened.Name, opened.Content})
 	}
-	opened, err := readOpened(t.Context(), fileWith(t, ownChallenge+"# Too easy?\nsolution\n  crash 2\n"))
+	opened, err := readOpened(t.Context(), fileWith(t, elected+"# Pause here.\nsay S1 leads.\n"))
+	require.NoError(t, err)
+	require.Equal(t, elected+"say S1 leads.\n", opened.Content)
+	opened, err = readOpened(t.Context(), fileWith(t, ownChallenge+"# Too easy?\nsolution\n  crash 2\n"))
 	require.NoError(t, err)
 	require.Contains(t, opened.Content, "challenge Crash S2.")
 	require.NotRegexp(t, "solution|easy", opened.Content)
