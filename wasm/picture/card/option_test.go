@@ -79,6 +79,13 @@ func TestALessonComparesOptionsWithoutARestart(t *testing.T) {
 	}
 }
 
+func TestALessonNamesTheOptionsInOneLine(t *testing.T) {
+	t.Parallel()
+	for _, lines := range []string{"    with prevote=true\n", "    power-cut\n    restart 1 prevote=true\n    restart 2 prevote=true\n    restart 3 prevote=true\n"} {
+		require.Equal(t, []string{"PreVote on"}, scenetest.TextsOf(scene.Draw(afterOption(t, "up = 3", lines)), "cluster-options"))
+	}
+}
+
 func TestOnlyANodesOwnOptionsAreOnItsTag(t *testing.T) {
 	t.Parallel()
 	const options = " prevote=true checkquorum=true read-only=lease-based inflight=10\n"
