@@ -23,7 +23,9 @@ func BenchmarkRepeat(b *testing.B) {
 		require.NoError(b, o.Err)
 	}
 	h, events := runner.History(), runner.History().Events()
-	q := history.WhatIf{Fork: ForkOf(h, 0), End: h.At()}
+	fork, err := ForkOf(h, 0)
+	require.NoError(b, err)
+	q := history.WhatIf{Fork: fork, End: h.At()}
 	require.NoError(b, q.Changes.SetOption("prevote", "true"))
 	x, err := newExperiment(h, q, func(string) error { return nil })
 	require.NoError(b, err)

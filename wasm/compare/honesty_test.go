@@ -2,6 +2,7 @@ package compare_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -121,4 +122,54 @@ func TestWhereTheClientsEndUpIsNoEffect(t *testing.T) {
 	for _, name := range []string{"Write at the leader", "Write through a follower", "Read at the leader", "Read at a follower"} {
 		require.False(t, row(t, c, name).Differs, name)
 	}
+}
+
+func TestSwitchingLeaseReadsOffIsNoPureLoss(t *testing.T) {
+	t.Parallel()
+	c := ask(t, play(t, "config "+tuned+" "+leases+"\n"+led+written+"read 1 x\n"), "read-only=safe")
+	require.Contains(t, c.Headline, "Lease reads can be stale")
+}
+
+// The pause is so short that a follower times out only in a minority of the repeats.
+func TestADifferenceInSomeRepeatsIsNamed(t *testing.T) {
+	t.Parallel()
+	const run, short, long = led + "pause 1\nrun for 135ms\nresume 1\n", "election-tick=150 election-tick-top=299", "election-tick=300 election-tick-top=599"
+	whose := []string{"With your", "With the other"}
+	for i, sides := range [][2]string{{short, long}, {long, short}} {
+		c := ask(t, play(t, "config "+sides[0]+"\n"+run), sides[1])
+		require.Regexp(t, whose[i]+` options, something stands out in [5-9] of 20 repeats: at the extreme, 1 new leader is elected instead of 0`, c.Headline)
+		require.Regexp(t, `^very different in [5-9] of 20$`, verdicts(c)["Leaders elected"])
+	}
+}
+
+func TestRefusingWritesDoesNotMakeThemQuicker(t *testing.T) {
+	t.Parallel()
+	c := ask(t, play(t, "config async-storage-writes=true\n"+led+strings.Repeat("propose 1 set x 1\n", 6)+"run for 1s\n"), "max-uncommitted-size=1")
+	require.True(t, row(t, c, "Write at the leader").Differs)
+	require.Contains(t, c.Headline, "1 request is answered instead of 6")
+	require.NotContains(t, c.Headline, "a write at the leader")
+}
+
+func TestTheHeadlineSaysIfOnlyTheTrafficDiffers(t *testing.T) {
+	t.Parallel()
+	c := ask(t, play(t, "config "+tuned+"\n"+led+"crash 1\ncrash 2\n"), etcd)
+	require.Regexp(t, `sent per second instead of \d+, but no other figure differs clearly.$`, c.Headline)
+}
+
+func TestRareHarmDoesNotHideBehindAGain(t *testing.T) {
+	t.Parallel()
+	for _, run := range []string{"link loss=5%\nrun for 5s\n", "link loss=10%\nrun for 1s\n"} {
+		c := ask(t, play(t, "config "+tuned+"\n"+led+run), "heartbeat-tick=140")
+		require.Regexp(t, `messages are sent per second .* at the extreme, there is no working leader for \d+ ms instead of 0 ms`, c.Headline, run)
+	}
+}
+
+// With the short timeout, the clients' attempts fail more quickly, so they give up sooner.
+func TestGivingUpIsNotBeingQuick(t *testing.T) {
+	t.Parallel()
+	c := ask(t, play(t, led+"add-clients 3\nrun for 200ms\nlink latency-min-us=10000 latency-max-us=80000 long-tail=true\nrun for 4s\n"),
+		"election-tick=1000 election-tick-top=1999")
+	require.NotContains(t, c.Headline, "slowest")
+	require.Regexp(t, `^at least`, table(c)["Slowest request"])
+	require.False(t, row(t, c, "Slowest request").Differs)
 }

@@ -20,7 +20,8 @@ func (l *leases) start(c *core.Cluster) {
 	}
 }
 
-// observe looks for a deposed leader whenever another one commits.
+// observe looks for a deposed leader whenever another one commits. An empty entry counts, because a write could have
+// been committed with it.
 func (l *leases) observe(c *core.Cluster, fx core.StateChanged) {
 	if fx.After.Role != core.Leader || fx.After.Commit == fx.Before.Commit || l.exposedAt != 0 {
 		return
