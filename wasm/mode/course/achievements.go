@@ -73,17 +73,24 @@ func (m *Model) RecordRead(lesson string) {
 }
 
 // RecordLookUp records that the answer to a frequently asked question has led the reader into a lesson, unless they
-// have read that lesson or are taking it.
+// have read that lesson or it is the Latest.
 func (m *Model) RecordLookUp(lesson string) {
 	if lesson != m.Latest && !m.hasRead(lesson) {
 		m.achieve(lesson + lookedUpSuffix)
 	}
 }
 
+// RecordBegin records that the reader has chosen to take a lesson, even if they have looked something up in it before.
+func (m *Model) RecordBegin(lesson string) {
+	if m.isDetour(lesson) {
+		m.achieve(lesson + begunSuffix)
+	}
+}
+
 // RecordVisit records that the reader is at a step of a lesson, counted from 1.
 func (m *Model) RecordVisit(lesson string, step int) {
-	if step == 1 && m.isDetour(lesson) {
-		m.achieve(lesson + begunSuffix)
+	if step == 1 {
+		m.RecordBegin(lesson)
 	}
 	if !m.isDetour(lesson) {
 		m.Latest = lesson

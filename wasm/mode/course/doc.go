@@ -33,7 +33,7 @@
 //
 //   - LESSON:read: the reader has reached the lesson's last step.
 //   - LESSON:looked-up: the answer to a frequently asked question has led them into the lesson. Until LESSON:begun says
-//     that they have been at its first step since, the lesson doesn't decide which one comes next.
+//     that they have since opened it from the course or been at its first step, it doesn't decide which lesson comes next.
 //   - LESSON:answered:STEP: they have answered the question at this step, correctly or not.
 //   - LESSON:right:STEP and LESSON:wrong:STEP: they have answered it correctly, or incorrectly, at least once.
 //   - LESSON:attempt:N: they have begun attempt N at a quiz. The highest number is the current attempt. The first

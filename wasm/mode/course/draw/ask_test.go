@@ -129,3 +129,19 @@ func TestReadingAnAnswerDoesNotMoveContinue(t *testing.T) {
 	pagetest.Act(t, m, action.LessonGoTo, "1")
 	require.Equal(t, path[len(path)-1].Name, m.Course.Path().Next.Name, "the reader has now chosen to take that lesson")
 }
+
+func TestContinueFollowsALessonThatIsResumedAfterALookUp(t *testing.T) {
+	t.Parallel()
+	m := pagetest.StartedWith(t, "", "lesson.first-election")
+	m.Appearance.ReducedMotion = true
+	later := m.Course.Path().Lessons[2].Name
+	m.Course.Questions = []web.Question{{ID: "q", Lesson: later, Anchor: "2"}}
+	pagetest.Act(t, m, action.LessonNext, "")
+	pagetest.Send(t, m, app.OpenLink{Fragment: "ask.q"})
+	pagetest.Act(t, m, action.LessonGoTo, "6")
+	require.Equal(t, "first-election", m.Course.Path().Next.Name)
+
+	pagetest.Act(t, m, action.OpenLesson, later)
+	require.Equal(t, 6, m.Lessons.Player().Step())
+	require.Equal(t, later, m.Course.Path().Next.Name)
+}
