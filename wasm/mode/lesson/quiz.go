@@ -45,7 +45,7 @@ func (m *Model) skipRevealedQuestions(hasMoved bool) {
 }
 
 // goBackTo moves back to a cursor. If that would give away the answer to an open question of a quiz, and so count it as
-// skipped, it goes on to the question.
+// skipped, it goes further back, to that question.
 func (m *Model) goBackTo(cursor int) error {
 	if err := m.GoToCommand(cursor); err != nil || !m.IsQuiz() {
 		return err
