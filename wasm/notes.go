@@ -26,11 +26,13 @@ func (p *page) listenToNotesWindow() {
 		if !isOurs || !data.Get("speakersNotes").Truthy() {
 			return
 		}
-		p.notes = notesWindow{window: message.Get("source")}
-		if p.pending != nil { // The draw after the pending update sends the notes.
+		// Answer every request, or the window says that it has lost this tab.
+		p.notes.window = message.Get("source")
+		if p.pending != nil { // The model can't be read now, and the page ignores its own keys too.
+			p.notes.send(p.notes.sent)
 			return
 		}
-		p.sendNotes()
+		p.notes.send(p.currentNotes())
 		if key := data.Get("key"); key.Type() == js.TypeString {
 			name := key.String()
 			if letter, isLetter := shortcutLetter(name, data.Get("code").String()); isLetter {
@@ -46,12 +48,16 @@ func (p *page) sendNotes() {
 	if !p.notes.window.Truthy() {
 		return
 	}
-	now := p.model.Lessons.Notes(p.model.Cards.Description())
-	if now == p.notes.sent {
-		return
+	if now := p.currentNotes(); now != p.notes.sent {
+		p.notes.send(now)
 	}
-	p.notes.sent = now
-	p.notes.window.Call("postMessage", map[string]any{
-		"where": say.Shown(now.Where), "now": say.Shown(now.Now), "notes": say.Shown(now.Notes), "next": say.Shown(now.Next),
+}
+
+func (p *page) currentNotes() lesson.Notes { return p.model.Lessons.Notes(p.model.Cards.Description()) }
+
+func (w *notesWindow) send(n lesson.Notes) {
+	w.sent = n
+	w.window.Call("postMessage", map[string]any{
+		"where": say.Shown(n.Where), "now": say.Shown(n.Now), "notes": say.Shown(n.Notes), "next": say.Shown(n.Next),
 	}, "/") // "/" stands for this page's origin.
 }

@@ -73,3 +73,19 @@ func TestTypingGoesOnDuringALongPreview(t *testing.T) {
 func (p *page) waitWithoutClock(condition string) {
 	evaluate[bool](p, "(async () => { while (!("+condition+")) await new Promise(requestAnimationFrame); return true; })()")
 }
+
+func TestABusyTabStillAnswersTheSpeakersNotes(t *testing.T) {
+	const notes = `open("", "glassraft-notes")`
+	long, err := link.WrapLesson("glassraft 1\nlog-level none\nadd-nodes 5 voters=(1,2,3,4,5)\nrun for 3600s\nsay Done.\n")
+	require.NoError(t, err)
+	p := lessonAt(t, "first-election.1", 1280, 720)
+	p.menu("notes")
+	p.WaitUntil(t, notes+`.document.querySelector("#where")?.textContent.includes("step 1 of")`)
+
+	evaluate[any](p, racingClock+", 0")
+	evaluate[string](p, "location.hash = "+quoted(t, long.At(1)))
+	p.waitWithoutClock(query(testID("pending-stop")) + " !== null")
+	evaluate[any](p, "void "+notes+`.addEventListener("message", ({ data }) => (globalThis.answer = data.where))`)
+	p.waitWithoutClock(`globalThis.answer?.includes("step 1 of")`)
+	require.True(t, p.exists("pending-stop"))
+}
