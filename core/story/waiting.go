@@ -182,6 +182,7 @@ func (n *Narrator) tellOverdue(r *request, a ledger.Attempt) {
 	if obstacle := n.ledger.Obstacle(n.cluster, a); obstacle.At != 0 {
 		what, r.toldObstacle = n.stuckAt(obstacle.At, a), obstacle.Kind
 	}
+	what.isOverdue = true
 	cause := say.Fill("no answer after {time} ms", int64((n.cluster.Now()-r.sent)/core.Millisecond))
 	if full := n.fullWindows(a.Entry()); full != 0 {
 		cause = join(cause, say.Fill("the window of unacknowledged appends to {nodes} is full", listOf(full)))

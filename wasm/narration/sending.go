@@ -57,7 +57,7 @@ func (m *Moment) SendingTo(leader, follower core.NodeID) Sending {
 		s.Kind = SendsEntries
 	case !now.Paused && !now.Active && now.Next <= after.Log.Compacted.Index:
 		s.Kind = AwaitsActivity
-	case !now.Paused, now.Next > last:
+	case !now.Paused, now.Next > last: // Flow control holds nothing back, or every entry has been sent.
 	case isIn(now, tracker.StateReplicate):
 		s.Kind = WindowFull
 	case was.Paused && !isHeard:
@@ -80,12 +80,15 @@ func TellSending(m *Moment, s Sending) *Description {
 	case SendsEntries:
 		desc.Headline = say.Fill("{leader} sends {follower} entries up to index {index}", s.Leader, p.Node, s.Last)
 		desc.Sentence = say.Fill("{follower} has acknowledged up to index {index} so far, and {leader} doesn’t wait for the rest before it sends more.", p.Node, p.Match, s.Leader)
+		if p.Paused {
+			desc.Sentence = say.Fill("{follower} has acknowledged up to index {index} so far. The window is now full, so any later entries have to wait.", p.Node, p.Match)
+		}
 	case SendsProbe:
 		desc.Headline = say.Fill("{leader} probes {follower}’s log", s.Leader, p.Node)
 		desc.Sentence = say.Fill("It doesn’t know where their logs match, so it sends one append request, from index {index} on, and waits for an answer.", p.Next)
 	case SendsSnapshot:
 		desc.Headline = say.Fill("{leader} sends {follower} a snapshot", s.Leader, p.Node)
-		desc.Sentence = say.Fill("Its log no longer has the entries that {follower} needs next.", p.Node)
+		desc.Sentence = say.Fill("Its log no longer has the entries that {follower} needs next. It sends no more entries until it learns whether the snapshot has arrived.", p.Node)
 	case WindowFull:
 		desc.Sentence = say.Count(p.Inflight,
 			"Its window is full: {n} append request to {follower} is unacknowledged. So the entries from index {index} on have to wait.",
