@@ -130,7 +130,7 @@ const cutRow = (frame, owner) => {
   const edge = frame.getBoundingClientRect().top + frame.clientTop;
   const boxes = [...owner.querySelectorAll(owner.getAttribute("data-rows") ?? "")].map((row) => row.getBoundingClientRect());
   const cut = boxes.find(({ top, bottom }) => top < edge - 1 && bottom > edge + 1);
-  return cut === undefined ? { hidden: 0, left: 0 } : { hidden: edge - cut.top, left: cut.bottom - edge };
+  return cut === undefined ? { hidden: 0, visible: 0 } : { hidden: edge - cut.top, visible: cut.bottom - edge };
 };
 
 /**
@@ -138,7 +138,7 @@ const cutRow = (frame, owner) => {
  * @param {Element} frame
  */
 const alignRows = (frame) => {
-  frame.scrollTop += cutRow(frame, frame).left;
+  frame.scrollTop += cutRow(frame, frame).visible;
   frame.scrollTop -= cutRow(frame, frame).hidden;
 };
 
