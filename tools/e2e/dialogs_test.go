@@ -196,7 +196,7 @@ func TestSlowWeather(t *testing.T) {
 	p.callText("load", "glassraft 1\nconfig seed=1\nadd-nodes 5 voters=(1,2,3,4,5)\n")
 	p.menu("hostility")
 	p.press("level.cruel")
-	require.True(t, evaluate[bool](p, query(testID("field.loss"))+".disabled"))
+	require.False(t, evaluate[bool](p, query(testID("field.loss"))+".disabled"), "the faults add to the network settings")
 	p.submit(field{"for", "20"})
 	require.False(t, p.exists("dialog"))
 	p.speed("10× real time")

@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -163,9 +164,9 @@ func TestSlowPresentedStageHasNoSmallText(t *testing.T) {
 
 func TestAClickerPlaysAnImprovisedCrashAndReturnsToTheLesson(t *testing.T) {
 	t.Parallel()
-	p := presentLesson(t, "leader-crash.1")
+	p := presentLesson(t, "a-write.1") // It doesn't ask for this crash.
 	text, height := p.text("lesson-say"), p.box(".stage").at(0, 1).Y
-	p.key("1")
+	p.key(fmt.Sprint(uint64(p.leader().ID)))
 	require.Equal(t, height, p.box(".stage").at(0, 1).Y, "the picture keeps its size")
 	p.key("x")
 	for p.exists("lesson-what-if") {
