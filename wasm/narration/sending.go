@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"go.etcd.io/raft/v3/raftpb"
-	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -45,20 +44,20 @@ func (m *Moment) SendingTo(leader, follower core.NodeID) Sending {
 		return Sending{}
 	}
 	s := Sending{Leader: leader, Progress: now, First: now.Match + 1, Last: now.Next - 1}
-	if isIn(was, tracker.StateReplicate) {
+	if was.State == "StateReplicate" {
 		s.First = max(s.First, was.Next)
 	}
 	switch {
-	case isIn(now, tracker.StateSnapshot) && isIn(was, tracker.StateSnapshot):
+	case now.State == "StateSnapshot" && was.State == "StateSnapshot":
 		s.Kind = AwaitsSnapshot
-	case isIn(now, tracker.StateSnapshot):
+	case now.State == "StateSnapshot":
 		s.Kind = SendsSnapshot
-	case isIn(now, tracker.StateReplicate) && s.First <= s.Last:
+	case now.State == "StateReplicate" && s.First <= s.Last:
 		s.Kind = SendsEntries
 	case !now.Paused && !now.Active && now.Next <= after.Log.Compacted.Index:
 		s.Kind = AwaitsActivity
 	case !now.Paused, now.Next > last: // Flow control holds nothing back, or every entry has been sent.
-	case isIn(now, tracker.StateReplicate):
+	case now.State == "StateReplicate":
 		s.Kind = WindowFull
 	case was.Paused && !isHeard:
 		s.Kind = AwaitsProbe
@@ -67,8 +66,6 @@ func (m *Moment) SendingTo(leader, follower core.NodeID) Sending {
 	}
 	return s
 }
-
-func isIn(p view.Progress, state tracker.StateType) bool { return p.State == state.String() }
 
 // TellSending describes what a leader decided in an event about sending entries to a follower.
 func TellSending(m *Moment, s Sending) *Description {
