@@ -7,7 +7,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/hooks"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
@@ -66,12 +65,12 @@ type peer struct {
 	heardTick      int // the tick of the peer's latest response
 }
 
-// unsentCounts holds the lengths of the three queues that raft keeps for the next Ready (see hooks.Unsent): messages
+// unsentCounts holds the lengths of the three queues that raft keeps for the next Ready: messages
 // that can be sent at once, messages that must wait for a write, and ReadStates.
 type unsentCounts struct{ atOnce, afterWrite, reads int }
 
 func countUnsent(n *core.Node) unsentCounts {
-	atOnce, afterWrite, reads := hooks.Unsent(n)
+	atOnce, afterWrite, reads := n.Internals().Unsent()
 	return unsentCounts{len(atOnce), len(afterWrite), len(reads)}
 }
 
@@ -305,7 +304,7 @@ func (s *step) receive(refused bool) {
 
 // checkUnsent checks the messages and the answers to reads that the step created.
 func (s *step) checkUnsent() {
-	atOnce, afterWrite, reads := hooks.Unsent(s.actual)
+	atOnce, afterWrite, reads := s.actual.Internals().Unsent()
 	for _, m := range atOnce[min(s.checkedUnsent.atOnce, len(atOnce)):] {
 		s.checkMessage(m)
 	}

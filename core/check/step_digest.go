@@ -19,8 +19,8 @@ func bit(set bool) uint64 {
 	return 0
 }
 
-// stepDigest implements hooks.StepDigest.
-func (c *Checker) stepDigest() uint64 {
+// StepDigest returns a hash of the state of the single-step checks, or 0 if they are off.
+func (c *Checker) StepDigest() uint64 {
 	var d digest
 	if c.mistakeCount == 0 {
 		for i := range c.steps.nodes {

@@ -4,7 +4,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/hooks"
 	"glassraft/core/say"
 )
 
@@ -60,7 +59,7 @@ type actualLog struct {
 
 func (s *step) actualLog() actualLog {
 	actual := actualLog{base: s.stored.disk, unsaved: s.actual.Unsaved()}
-	if snapshot := hooks.UnsavedSnapshot(s.actual); snapshot != nil {
+	if snapshot := s.actual.Internals().UnstableSnapshot(); snapshot != nil {
 		actual.base = diskModel{}
 		actual.base.installSnapshot(lastCovered(snapshot))
 	}

@@ -7,7 +7,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/english"
-	"glassraft/core/internal/hooks"
 )
 
 // This file checks reads through ReadIndex. A follower confirms the leader by echoing a heartbeat's context. The
@@ -58,7 +57,7 @@ func (s *step) recordRead() {
 // recovery would miss that, because the client retries. Comparing counts is enough, because checkRead reports any
 // answer to a read that isn't pending.
 func (s *step) checkReadsAreKept() {
-	due, kept, held := s.readsIn, s.readsOut, hooks.WaitingReads(s.actual)
+	due, kept, held := s.readsIn, s.readsOut, s.actual.Internals().WaitingReads()
 	if s.before.Role == core.Leader && s.state.Role == core.Leader && s.state.Term == s.before.Term {
 		due, kept = due+s.readsInRaft, kept+held
 	}

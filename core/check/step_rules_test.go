@@ -13,7 +13,6 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/internal/coretest"
-	"glassraft/core/internal/hooks"
 )
 
 // The library keeps the rules, so these tests make it look as if it did not: they hide effects from the checker, show it other
@@ -60,7 +59,7 @@ func misdecide(change func(*raftpb.Message), kind raftpb.MessageType) tampering 
 			if !n.Up() {
 				continue
 			}
-			atOnce, afterWrite, _ := hooks.Unsent(n)
+			atOnce, afterWrite, _ := n.Internals().Unsent()
 			for _, m := range slices.Concat(atOnce, afterWrite) {
 				if m.GetType() == kind && m.GetTo() != m.GetFrom() {
 					change(m)

@@ -4,7 +4,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/hooks"
 	"glassraft/fsm"
 )
 
@@ -21,9 +20,9 @@ const (
 	lostDiskCost = 20_000 // for a wiped or restored disk, which makes observers copy their list of such disks
 )
 
-func init() {
-	hooks.ReplayCost = func(h any) int64 { return h.(*History).cost }
-}
+// ReplayCost returns what all events and replays have cost so far. It is a deterministic estimate of time and
+// memory, in which one unit is roughly one byte.
+func (h *History) ReplayCost() int64 { return h.cost }
 
 // chargeEvent adds the cost of the current event.
 func (h *History) chargeEvent() {
@@ -43,7 +42,7 @@ func (h *History) chargeCopy() { h.cost += h.costOfCopy() }
 func (h *History) costOfCopy() (cost int64) {
 	for _, n := range h.cluster.Nodes() {
 		if n.Up() {
-			atOnce, afterWrite, _ := hooks.Unsent(n)
+			atOnce, afterWrite, _ := n.Internals().Unsent()
 			cost += unsentCost * int64(len(atOnce)+len(afterWrite))
 		}
 		if kv, is := n.Machine().(*fsm.KV); is {

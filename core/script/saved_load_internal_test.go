@@ -9,7 +9,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
-	"glassraft/core/internal/hooks"
 	"glassraft/core/schedule"
 	"glassraft/tools/suite"
 )
@@ -101,7 +100,7 @@ func TestLimitsLeaveRoomForAMillionEvents(t *testing.T) {
 		costGrowth = 5
 	)
 	h := roughRun(t, events)
-	work, cost := scale*h.Work(), scale*costGrowth*hooks.ReplayCost(h)
+	work, cost := scale*h.Work(), scale*costGrowth*h.ReplayCost()
 	size := scale * len(Save(h))
 	require.Less(t, size, SaveBytesMax)
 	require.Less(t, history.EventsMax, loadEventsBase+loadEventsPerByte*size)

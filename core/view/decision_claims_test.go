@@ -9,7 +9,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/hooks"
 	"glassraft/core/view"
 	"glassraft/fsm"
 )
@@ -46,7 +45,7 @@ func queueOf(n *core.Node) queue {
 	if !n.Up() {
 		return queue{}
 	}
-	atOnce, afterWrite, reads := hooks.Unsent(n)
+	atOnce, afterWrite, reads := n.Internals().Unsent()
 	return queue{slices.Concat(atOnce, afterWrite), len(reads)}
 }
 

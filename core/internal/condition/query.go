@@ -5,7 +5,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/internal/hooks"
+	"glassraft/core/view"
 )
 
 // This file answers questions about a condition without evaluating it.
@@ -99,9 +99,9 @@ func (c Condition) Alternatives() (list []Condition) {
 }
 
 // Reads returns the parts of a frame that the condition depends on.
-func (c Condition) Reads() hooks.Parts { return c.root.reads() }
+func (c Condition) Reads() view.Parts { return c.root.reads() }
 
-func (e expression) reads() (parts hooks.Parts) {
+func (e expression) reads() (parts view.Parts) {
 	for _, o := range []operand{e.comparison.left, e.comparison.right} {
 		if o.subject != nil {
 			parts |= o.subject.parts

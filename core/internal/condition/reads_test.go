@@ -7,7 +7,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/condition"
-	"glassraft/core/internal/hooks"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
 )
@@ -36,7 +35,7 @@ func TestConditionsReadOnlyTheirParts(t *testing.T) {
 		require.NoError(t, err)
 		whole := condition.Situation{Frame: view.Capture(c)}
 		for i, each := range conditions {
-			hooks.RefreshFrame(&frames[i], c, each.Reads())
+			frames[i].Refresh(c, each.Reads())
 			if want, got := each.Explain(whole), each.Explain(condition.Situation{Frame: &frames[i]}); got != want {
 				t.Fatalf("%v after %v: %s, want %s", each, next, got, want)
 			}

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/internal/hooks"
 	"glassraft/core/internal/syntax"
 	"glassraft/core/view"
 )
@@ -35,11 +34,11 @@ type subject struct {
 	perNode          bool // the subject takes a node prefix, as in S1.term
 	argument         argumentKind
 	kind             valueKind
-	names            []string    // the possible values, for nameKind
-	includesDown     bool        // "every" and "any" include nodes that are down
-	matchesSubstring bool        // the operator = also matches a substring of the value
-	parts            hooks.Parts // the parts of the frame that read needs
-	meaning, example string      // as in Subject
+	names            []string   // the possible values, for nameKind
+	includesDown     bool       // "every" and "any" include nodes that are down
+	matchesSubstring bool       // the operator = also matches a substring of the value
+	parts            view.Parts // the parts of the frame that read needs
+	meaning, example string     // as in Subject
 	read             func(scope) value
 }
 

@@ -10,7 +10,6 @@ import (
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/internal/past"
-	"glassraft/core/internal/raftstate"
 )
 
 // Leader returns the running leader with the highest term, or nil. It ignores a leader that is connected to no other
@@ -31,7 +30,7 @@ func HoldsLease(n *core.Node) bool {
 	if !n.Options().CheckQuorum || n.State().Leader == 0 {
 		return false
 	}
-	elapsed, _ := raftstate.AccessorOf(n).Elapsed()
+	elapsed, _ := n.Internals().Elapsed()
 	return elapsed < n.Options().ElectionTick
 }
 
@@ -97,7 +96,7 @@ func AwaitsDroppedChange(leader *core.Node) bool {
 	if !leader.IsLeader() || leader.Options().MaxUncommittedEntriesSize == 0 {
 		return false
 	}
-	raft := raftstate.AccessorOf(leader)
+	raft := leader.Internals()
 	pending := raft.PendingChange()
 	if pending <= raft.Applied() {
 		return false

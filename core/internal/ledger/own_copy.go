@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/internal/raftstate"
 	"glassraft/fsm"
 )
 
@@ -30,7 +29,7 @@ func (l *Ledger) onStateChanged(c *core.Cluster, fx *core.StateChanged) {
 		return
 	}
 	for index := uint64(first); index <= uint64(l.committed); index++ {
-		l.slots.At(index).committedTerm = core.Term(raftstate.AccessorOf(leader).Term(index))
+		l.slots.At(index).committedTerm = core.Term(leader.Internals().Term(index))
 	}
 }
 
