@@ -3,9 +3,11 @@ package record
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"compress/bzip2"
 	"compress/gzip"
 	"io"
+	"regexp"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/unicode"
@@ -40,61 +42,53 @@ func (w *walker) unpack(from io.Reader, depth int) (b *bufio.Reader, packed bool
 	return b, packed
 }
 
+var (
+	// controlSequence matches a terminal's control sequences, such as the colours of grep and jq.
+	controlSequence = regexp.MustCompile(`\x1b(\[[0-?]*[@-~]?)?`)
+	// carriageReturn matches a line ending that begins with a carriage return. Terminals sometimes double it.
+	carriageReturn = regexp.MustCompile(`\r(\r?\n)?`)
+)
+
 // decode returns the text of a log as UTF-8, without colours, and with a line feed after each line.
 func decode(from io.Reader) io.Reader {
-	b := bufio.NewReaderSize(&limitedReader{from: from}, bufferBytes)
-	b = bufio.NewReaderSize(toUTF8(b), bufferBytes)
-	head, _ := b.Peek(bufferBytes)
-	feeds := bytes.Count(head, []byte("\n"))
-	return &plainReader{from: b, crEndsLines: bytes.Count(head, []byte("\r")) > 2*feeds && feeds <= 1}
+	pieces := bufio.NewScanner(toUTF8(bufio.NewReaderSize(&limitedReader{from: from}, bufferBytes)))
+	pieces.Buffer(nil, bufferBytes)
+	pieces.Split(scanPiece)
+	return &plainReader{pieces: pieces}
 }
 
-// plainReader removes a terminal's control sequences, such as the colours of grep and jq.
+// scanPiece is a [bufio.SplitFunc] that returns whole lines. It cuts a line that doesn't fit the buffer, but not inside a
+// control sequence or a line ending.
+func scanPiece(data []byte, atEOF bool) (end int, piece []byte, err error) {
+	end = bytes.LastIndexByte(data, '\n') + 1
+	if atEOF {
+		end = len(data)
+	} else if end == 0 && len(data) == bufferBytes {
+		if end = bytes.LastIndexAny(data, "\r\x1b"); end <= 0 {
+			end = len(data)
+		}
+	}
+	if end == 0 {
+		return 0, nil, nil
+	}
+	return end, data[:end], nil
+}
+
+// plainReader reads a text without its control sequences and carriage returns.
 type plainReader struct {
-	from io.Reader
-	// crEndsLines is true if the file's lines end with a lone carriage return. In other files a carriage return does
-	// not end a line, so that our line numbers agree with those of grep and sed.
-	crEndsLines bool
-	colours     colourFilter
+	pieces *bufio.Scanner
+	unread bytes.Reader
 }
 
-func (r *plainReader) Read(p []byte) (n int, err error) {
-	for n == 0 && err == nil && len(p) > 0 {
-		n, err = r.from.Read(p)
-		n = len(r.colours.filter(p[:n]))
-	}
-	for i := 0; r.crEndsLines && i < n; i++ {
-		if p[i] == '\r' {
-			p[i] = '\n'
+func (r *plainReader) Read(p []byte) (int, error) {
+	for r.unread.Len() == 0 {
+		if !r.pieces.Scan() {
+			return 0, cmp.Or(r.pieces.Err(), io.EOF)
 		}
+		plain := controlSequence.ReplaceAll(r.pieces.Bytes(), nil)
+		r.unread.Reset(carriageReturn.ReplaceAll(plain, []byte("\n")))
 	}
-	return n, err
-}
-
-const escape = '\x1b'
-
-// colourFilter removes control sequences from a text that arrives in chunks. Its value is the state between chunks: 0
-// in plain text, escape just after an escape byte, and '[' inside a sequence.
-type colourFilter byte
-
-// filter removes control sequences in place.
-func (f *colourFilter) filter(b []byte) []byte {
-	if *f == 0 && bytes.IndexByte(b, escape) < 0 {
-		return b
-	}
-	plain := b[:0]
-	for _, c := range b {
-		switch {
-		case c == escape, *f == escape && c == '[':
-			*f = colourFilter(c)
-		case *f == '[' && c >= '0' && c <= '?':
-		case *f == '[' && c >= '@' && c <= '~':
-			*f = 0
-		default:
-			*f, plain = 0, append(plain, c)
-		}
-	}
-	return plain
+	return r.unread.Read(p)
 }
 
 // toUTF8 removes a byte order mark, and converts the UTF-16 that Windows PowerShell writes.

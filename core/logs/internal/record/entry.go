@@ -220,7 +220,7 @@ func (e *entry) fill(it *item) (message []byte) {
 		if message == nil {
 			message = f.value
 		}
-		it.text = new(colourFilter).filter(bytes.TrimRight(text, "\r\n"))
+		it.text = controlSequence.ReplaceAll(bytes.TrimRight(text, "\r\n"), nil)
 		if f.isJSON && e.named(f.parent, "caller") != nil && e.named(f.parent, "@timestamp") == nil {
 			for _, name := range []string{"host", "node", "filename"} { // etcd has fields with these names, too.
 				if own := e.named(f.parent, name); own != nil {

@@ -73,6 +73,6 @@ func MayBeLog(head []byte) bool {
 	if fileTypeOf(head) != nil || hasUTF16Mark(head) {
 		return true
 	}
-	isControl := func(c rune) bool { return c > 0 && c < '\b' || c > '\r' && c < ' ' && c != escape }
+	isControl := func(c rune) bool { return c > 0 && c < '\b' || c > '\r' && c < ' ' && c != '\x1b' }
 	return !bytes.ContainsFunc(head, isControl)
 }

@@ -2,6 +2,7 @@ package record_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -179,4 +180,21 @@ func FuzzLines(f *testing.F) {
 			r.Record.ErrorText()
 		}
 	})
+}
+
+// A log is decoded in pieces, which must not end inside a colour or a line ending.
+func TestLongLogsKeepTheirLines(t *testing.T) {
+	t.Parallel()
+	const line, count = "\x1b[34;1mword\x1b[0m", 5000
+	for _, ending := range []string{"\n", "\r\n", "\r\r\n", "\r"} {
+		for shift := range len(line + ending) {
+			var got []string
+			text := strings.Repeat("\x1b", shift) + strings.Repeat(line+ending, count)
+			record.Lines(strings.NewReader(text), func(number int, text []byte) bool {
+				got = append(got, string(text))
+				return number == len(got)
+			})
+			require.True(t, slices.Equal(slices.Repeat([]string{"word"}, count), got), "ending %q, shift %d", ending, shift)
+		}
+	}
 }
