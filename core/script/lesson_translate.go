@@ -38,7 +38,8 @@ func Translate(lesson *File, content string) (map[string]string, error) {
 	texts := sourceTexts(lesson)
 	translations, translatedAt := map[string]string{}, map[string]int{}
 	var pending *sourceText // the text whose translation comes next
-	for i, line := range strings.Split(strings.TrimPrefix(content, textfile.ByteOrderMark), "\n") {
+	content, _, _ = textfile.Decode(content)
+	for i, line := range textfile.SplitLines(content) {
 		n := i + 1
 		line = strings.TrimSpace(line)
 		translated, is := strings.CutPrefix(line, strings.TrimSpace(translationPrefix))

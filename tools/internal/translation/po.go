@@ -10,6 +10,8 @@ import (
 
 	"github.com/chai2010/gettext-go/po"
 	"github.com/leonelquinteros/gotext/plurals"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 var (
@@ -22,7 +24,8 @@ var (
 
 // Normalise removes the byte order mark and the carriage returns that some editors write.
 func Normalise(text []byte) string {
-	return strings.ReplaceAll(strings.TrimPrefix(string(text), "\ufeff"), "\r\n", "\n")
+	text, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), text) // It replaces what it can't read.
+	return strings.ReplaceAll(string(text), "\r\n", "\n")
 }
 
 // ParsePO parses a PO file. Obsolete entries count as comments.

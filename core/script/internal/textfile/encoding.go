@@ -8,14 +8,14 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// ByteOrderMark is the character that some editors insert at the beginning of a file.
-const ByteOrderMark = "\ufeff"
+// byteOrderMark is the character that some editors insert at the beginning of a file.
+const byteOrderMark = "\ufeff"
 
 // Encoding is the encoding that a file's byte order mark states. The zero value is UTF-8 without a mark.
 type Encoding struct{ marked encoding.Encoding }
 
 var encodingByMark = map[string]encoding.Encoding{
-	ByteOrderMark: encoding.Nop,
+	byteOrderMark: encoding.Nop,
 	"\xff\xfe":    unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM),
 	"\xfe\xff":    unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
 }
@@ -37,6 +37,6 @@ func (enc Encoding) Encode(text string) string {
 	if enc.marked == nil {
 		return text
 	}
-	content, _ := enc.marked.NewEncoder().String(ByteOrderMark + text) // These encodings have every character.
+	content, _ := enc.marked.NewEncoder().String(byteOrderMark + text) // These encodings have every character.
 	return content
 }

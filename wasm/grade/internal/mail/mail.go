@@ -1,7 +1,6 @@
 package mail
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/base64"
 	"io"
@@ -14,6 +13,8 @@ import (
 	"strings"
 
 	"golang.org/x/text/encoding/htmlindex"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // Message is one email. A message attached to another is returned as a separate Message.
@@ -49,7 +50,8 @@ var (
 
 // Read returns the messages in a file, or nil if it is not mail. isWhole is false if it has too many parts to read them all.
 func Read(content []byte) (messages []*Message, isWhole bool) {
-	texts := []string{string(bytes.TrimPrefix(content, []byte("\ufeff")))}
+	content, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), content) // It replaces what it can't read.
+	texts := []string{string(content)}
 	if strings.HasPrefix(texts[0], "From ") {
 		texts = separator.Split(texts[0], -1)
 	}
