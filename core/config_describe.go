@@ -42,8 +42,11 @@ func (list Effects) DescribeOptions(tick Time) say.Text {
 }
 
 func describeLimit(bytes uint64) say.Text {
-	if bytes == 0 || bytes == math.MaxUint64 {
+	switch bytes {
+	case 0, math.MaxUint64:
 		return "any number of bytes"
+	case 1:
+		return "at most 1 byte"
 	}
 	return say.Fill("at most {size} bytes", bytes)
 }
