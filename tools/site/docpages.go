@@ -92,7 +92,6 @@ func readDocPage(root string, listed dist.DocPage) (docPage, error) {
 		return docPage{}, err
 	}
 	p.findSections()
-	p.keepFormerAnchors()
 	// A table may be wider than a phone, and the keyboard must be able to scroll it.
 	p.body = strings.NewReplacer("<table>", `<div class="table" tabindex="0"><table>`, "</table>", "</table></div>").Replace(p.body)
 	return p, nil

@@ -36,7 +36,7 @@ func TestLinksOfDocPages(t *testing.T) {
 	}
 }
 
-// Each link, each result of the search and each released address leads to a heading, a lesson or a challenge that the site has.
+// Each link, each result of the search and the address of each released question leads to a heading, a lesson or a challenge that the site has.
 // That includes the step or section of each question.
 func TestEveryLinkOfTheManualWorks(t *testing.T) {
 	t.Parallel()
