@@ -123,7 +123,7 @@ func TestSlowUpstreamScriptsOnAPlainHost(t *testing.T) {
 		Text string
 	}
 	scripts := evaluate[[]script](p, `(async () => {
-		const index = await (await fetch("scripts/index.json")).json();
+		const index = await (await fetch(document.querySelector("script[data-scripts]").dataset.scripts)).json();
 		return Promise.all(index.map(async (row) => ({ ...row, Text: await (await fetch(row.file)).text() })));
 	})()`)
 	require.Len(t, scripts, 28)

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -137,16 +138,17 @@ func TestPagesReferToWhatIsThereByHash(t *testing.T) {
 	require.NotContains(t, string(b.Read(t, "style.css")), "url(", "the build doesn't fill in names in the style sheet")
 }
 
-// lists are the released addresses of the lists that the program loads.
+// lists are the lists that the program loads.
 var lists = []string{"lessons/index.json", "lessons/questions.json", "challenges/index.json", "scripts/index.json"}
 
-func TestListsHaveAHashAndKeepTheirAddresses(t *testing.T) {
+// With a hash in their names, a browser's cache can't combine the program of one build with the lists of another.
+func TestListsHaveAHash(t *testing.T) {
 	t.Parallel()
 	b := sitetest.Shared(t)
 	for _, list := range lists {
-		text := filetest.Read(t, b.Dir, list)
-		name := strings.TrimSuffix(list, "json") + filetest.SHA256(text)[:12] + ".json"
-		require.Equal(t, text, filetest.Read(t, b.Dir, name))
+		name := b.Name(t, list)
+		require.Equal(t, strings.TrimSuffix(list, "json")+filetest.SHA256(filetest.Read(t, b.Dir, name))[:12]+".json", name)
+		require.NoFileExists(t, filepath.Join(b.Dir, list))
 		for _, page := range []string{"index.html", "embed.html"} {
 			require.Contains(t, string(filetest.Read(t, b.Dir, page)), `"`+name+`"`)
 		}

@@ -70,7 +70,7 @@ func raftScripts(ctx context.Context, root string) ([]dist.Asset, error) {
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
-	return append(assets, dist.List(web.ScriptsIndex, append(text, '\n'))...), nil
+	return append(assets, dist.Hashed(web.ScriptsIndex, append(text, '\n'))), nil
 }
 
 // scriptName returns the name of a script's file without its suffix.

@@ -29,7 +29,7 @@ func TestBuildCopiesEveryUpstreamScript(t *testing.T) {
 
 	b := sitetest.Shared(t)
 	var index []web.Script
-	require.NoError(t, json.Unmarshal(filetest.Read(t, b.Dir, "scripts/index.json"), &index))
+	require.NoError(t, json.Unmarshal(filetest.Read(t, b.Dir, b.Name(t, "scripts/index.json")), &index))
 	require.Len(t, index, scriptCount)
 	for _, original := range originals {
 		text, err := os.ReadFile(original)

@@ -13,12 +13,11 @@ import (
 const serviceWorkerSource = "worker/offline.js"
 
 // serviceWorker returns the service worker with the list of the site's files and their shortened hashes. It
-// therefore changes whenever a file does, which is how browsers notice a new build. The list leaves out the first screens,
-// and the copies of the lists under their fixed names.
+// therefore changes whenever a file does, which is how browsers notice a new build. The list leaves out the first screens.
 func serviceWorker(all Report) (dist.Asset, error) {
 	sums := make(map[string]string)
 	for _, file := range all.Files {
-		if !strings.HasPrefix(file.Name, dist.FirstScreenPrefix) && !dist.IsListCopy(file.Name) {
+		if !strings.HasPrefix(file.Name, dist.FirstScreenPrefix) {
 			sums[file.Name] = file.SHA256[:dist.HashLength]
 		}
 	}

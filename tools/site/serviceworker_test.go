@@ -3,7 +3,6 @@ package site_test
 import (
 	"encoding/json"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -23,7 +22,7 @@ func TestOfflineListsTheWholeSite(t *testing.T) {
 	listed, want := map[string]string{}, map[string]string{}
 	require.NoError(t, json.Unmarshal(found[1], &listed))
 	for _, file := range b.Report.Files {
-		if file.Name != "offline.js" && !strings.HasPrefix(file.Name, "first/") && !slices.Contains(lists, file.Name) {
+		if file.Name != "offline.js" && !strings.HasPrefix(file.Name, "first/") {
 			want[file.Name] = file.SHA256[:12]
 		}
 	}

@@ -39,7 +39,7 @@ func TestSingleFromAnArchive(t *testing.T) {
 	require.True(t, strings.Contains(page, string(sitetest.Shared(t).Read(t, "licences.txt"))), "the licences are not there as plain text")
 	require.True(t, strings.Contains(page, `id="opened-file" data-name="&#34;&lt;a&gt;.txt">PC9zY3JpcHQ+</script>`), "the opened file stays text")
 	require.False(t, strings.Contains(page, `href="questions.html"`), "the link would lead nowhere")
-	for _, name := range slices.Concat([]string{"offline.js", "embed.html", "player.js"}, lists, dist.DocPageNames) {
+	for _, name := range slices.Concat([]string{"offline.js", "embed.html", "player.js"}, dist.DocPageNames) {
 		require.False(t, strings.Contains(page, `data-file="`+name+`"`), name)
 	}
 	for _, list := range lists {

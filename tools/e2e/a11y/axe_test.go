@@ -41,7 +41,7 @@ func TestViewsMeetWCAG(t *testing.T) {
 					if i > 0 && (v.path != "" || views[i-1].path != "") {
 						// The page saves its state when it is left, so clear the
 						// storage at an address where the page doesn't run.
-						tab.Navigate(t, tab.URL+"scripts/index.json")
+						tab.Navigate(t, tab.URL+"build.json")
 						e2e.Evaluate[any](t, tab, "localStorage.clear(), sessionStorage.clear()")
 						tab.Navigate(t, tab.URL+strings.TrimPrefix(v.path, fresh))
 					}

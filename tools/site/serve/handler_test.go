@@ -119,7 +119,7 @@ func TestHandlerSetsCacheControl(t *testing.T) {
 		"index.html":                         askAgain,
 		"embed.html":                         askAgain,
 		"build.json":                         askAgain,
-		"scripts/index.json":                 askAgain,
+		"licences.txt":                       askAgain,
 		b.Name(t, "boot.js"):                 forEver,
 		b.Name(t, "glassraft.wasm") + ".gz":  forEver,
 		b.Name(t, "scripts/single_node.txt"): forEver,

@@ -96,7 +96,7 @@ func TestBuildRefusesToTouchForeignFiles(t *testing.T) {
 
 func TestBuildRefusesAFolderOfOtherPeople(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{"index.html", "notes.html.gz", "scripts/index.json", "lessons"} {
+	for _, name := range []string{"index.html", "notes.html.gz", "licences.txt", "scripts"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()

@@ -8,8 +8,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"glassraft/web"
 )
 
 // These files have no hash in their names, because people, other sites or the page itself refer to them.
@@ -24,13 +22,13 @@ const (
 	ServiceWorkerName = "offline.js"
 )
 
-// listNames are the names of the lists that the page's program loads. See [List].
-var listNames = []string{web.LessonsIndex, web.QuestionsIndex, web.ChallengesIndex, web.ScriptsIndex}
-
 // FixedNames lists all files without a hash in their names. Every site has them.
 var FixedNames = slices.Concat([]string{
 	IndexName, EmbedName, NotesName, ServiceWorkerName, LicencesName, PlayerName,
-}, listNames, DocPageNames)
+}, DocPageNames)
+
+// formerFixedNames are in the reports of builds up to release 1.5. A build in such a folder deletes these files.
+var formerFixedNames = []string{"lessons/index.json", "lessons/questions.json", "challenges/index.json", "scripts/index.json"}
 
 // These files get a hash in their names; the constants are the names without it.
 const (
@@ -58,13 +56,6 @@ func Hashed(source string, data []byte) Asset { return Asset{source, hashedName(
 // Fixed returns an asset with one of the [FixedNames].
 func Fixed(name string, data []byte) Asset { return Asset{name, name, data} }
 
-// List returns the two assets of a list. The page loads the one with a hash, so that a browser's cache can't combine the program
-// of one build with the list of another. The copy with the fixed name keeps a released address working.
-func List(name string, data []byte) []Asset { return []Asset{Hashed(name, data), Fixed(name, data)} }
-
-// IsListCopy reports whether a name is the fixed name of a [List], which the page never loads.
-func IsListCopy(name string) bool { return slices.Contains(listNames, name) }
-
 // hashedNamePattern matches the names that hashedName returns, with or without the suffix of a compressed variant.
 var hashedNamePattern = regexp.MustCompile(`\.[0-9a-f]{12}\.[a-z]+(\.br|\.gz)?$`)
 
@@ -85,7 +76,7 @@ func nameWithHash(source, sum string) string {
 // hasValidName reports whether a build could have given the file its name. Such a name never leads out of the site's folder.
 func hasValidName(f File) bool {
 	switch {
-	case slices.Contains(FixedNames, f.Name):
+	case slices.Contains(FixedNames, f.Name), slices.Contains(formerFixedNames, f.Name):
 		return f.Name == f.Source
 	case len(f.SHA256) != hex.EncodedLen(sha256.Size):
 		return false

@@ -25,9 +25,9 @@ type File struct {
 	Gzip   int    `json:"gz"` // size of NAME.gz
 }
 
-// Of returns the file that was made from a source, such as boot.js. For a [List], it returns the file with the hash.
+// Of returns the file that was made from a source, such as boot.js.
 func (r Report) Of(source string) (file File, found bool) {
-	i := slices.IndexFunc(r.Files, func(f File) bool { return f.Source == source && !IsListCopy(f.Name) })
+	i := slices.IndexFunc(r.Files, func(f File) bool { return f.Source == source })
 	if i < 0 {
 		return File{}, false
 	}

@@ -169,7 +169,7 @@ func (in *inliner) dataElements(report dist.Report) string {
 	for _, f := range report.Files {
 		text := base64.StdEncoding.EncodeToString(in.contents[f.Name+dist.GzipSuffix])
 		switch {
-		case slices.Contains(in.inlined, f.Name), isExcluded(f.Source), dist.IsListCopy(f.Name):
+		case slices.Contains(in.inlined, f.Name), isExcluded(f.Source):
 			continue
 		case strings.HasPrefix(f.Source, "worker/"), f.Source == dist.LicencesName: // People can read the licences in the file itself.
 			in.checkInlinable("script", in.contents[f.Name])
