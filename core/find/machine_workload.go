@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/core/internal/condition"
 	"glassraft/core/internal/english"
 	"glassraft/core/internal/machine"
 	"glassraft/core/internal/session"
@@ -45,10 +44,10 @@ func (w World) exerciseMachine(t T, c script.Condition, searched Result) (snapsh
 // It considers only the condition's "or" branches that mention safety or panics. The others, such as "S1.commit > 100"
 // or a test of value(KEY), are meant for the world's own cluster.
 func machineBugGoal(c script.Condition) Goal {
-	alternatives := condition.Condition(c).Alternatives()
+	alternatives := c.Alternatives()
 	return func(r *Run) bool {
-		return bugKindOf(r) != (bugKind{}) && slices.ContainsFunc(alternatives, func(a condition.Condition) bool {
-			return a.Mentions("safe", "violated", "panic") && When(script.Condition(a))(r)
+		return bugKindOf(r) != (bugKind{}) && slices.ContainsFunc(alternatives, func(a script.Condition) bool {
+			return a.Mentions("safe", "violated", "panic") && When(a)(r)
 		})
 	}
 }

@@ -9,7 +9,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/internal/condition"
 	"glassraft/core/internal/machine"
 	"glassraft/core/script"
 	"glassraft/core/view"
@@ -30,7 +29,7 @@ func (w *watchedCondition) goal() Goal {
 	readsValues := w.condition.Mentions("value")
 	return func(r *Run) bool {
 		if readsValues {
-			if err := condition.Condition(w.condition).CheckValues(r.Cluster); err != nil {
+			if err := w.condition.CheckValues(r.Cluster); err != nil {
 				w.unreadable.CompareAndSwap(nil, new(err))
 				return false
 			}
@@ -44,7 +43,7 @@ func (w *watchedCondition) goal() Goal {
 
 // checkPossible returns an error if the condition can hold in no cluster.
 func (w *watchedCondition) checkPossible() error {
-	if condition.Condition(w.condition).NeverHolds() {
+	if w.condition.NeverHolds() {
 		return fmt.Errorf("%v: nothing would be tested: %s", w.condition, strings.Join(w.condition.Fixed(), "; "))
 	}
 	return nil
@@ -62,7 +61,7 @@ func (w *watchedCondition) checkTested() error {
 }
 
 // propertiesIn returns each property P that a condition names in violated(P).
-func propertiesIn(c script.Condition) []check.Property { return condition.Condition(c).Properties() }
+func propertiesIn(c script.Condition) []check.Property { return c.Properties() }
 
 // checkProperties returns an error if the world doesn't check one of the properties at all. The error names the field
 // that would turn the check on.

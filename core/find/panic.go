@@ -4,7 +4,6 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/find/internal/knownfault"
-	"glassraft/core/internal/condition"
 	"glassraft/core/script"
 )
 
@@ -18,7 +17,7 @@ const anyFailure = "not safe or any.panic != none"
 // condition extended to panics. Otherwise it returns the condition unchanged. Use the extended condition to shrink
 // Result.Panicked, and to write its script.
 func OrPanic(c script.Condition) (extended script.Condition, seeksAnyViolation bool) {
-	holdsAfter := condition.Condition(c).HoldsAfter
+	holdsAfter := c.HoldsAfter
 	if holdsAfter(nil) {
 		return c, false
 	}
@@ -28,7 +27,7 @@ func OrPanic(c script.Condition) (extended script.Condition, seeksAnyViolation b
 		}
 	}
 	const anyPanic = "any.panic != none"
-	for _, alternative := range condition.Condition(c).Alternatives() {
+	for _, alternative := range c.Alternatives() {
 		if alternative.String() == anyPanic {
 			return c, true
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/internal/condition"
 	"glassraft/core/script"
 )
 
@@ -87,7 +88,7 @@ func TestNoCompletionIsOfferedTwice(t *testing.T) {
 		lines = append(lines, v.Name+" ")
 		lines = append(lines, strings.Split(v.Example, "\n")...)
 	}
-	for _, s := range script.Subjects() {
+	for _, s := range condition.Subjects() {
 		lines = append(lines, "expect "+s.Example, "run until "+s.Example, "expect S1.")
 	}
 	for _, line := range lines {

@@ -17,7 +17,7 @@ func (r *Runner) withValues(text string) string {
 	if !strings.Contains(text, "{") {
 		return text
 	}
-	s := r.situation().internal()
+	s := r.situation()
 	return say.Replace(text, func(name string) (string, bool) {
 		if p, is := condition.ParsePlaceholder(name); is {
 			return p.Value(s)

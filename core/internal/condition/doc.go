@@ -1,6 +1,5 @@
 // Package condition parses and evaluates the conditions of scripts, searches and challenges. Users know them as
-// script.Condition, whose comment has the grammar. That type is defined as this package's [Condition], so other
-// packages under core can convert it to reach the methods that users don't need.
+// script.Condition, whose comment has the grammar. That type is an alias of this package's [Condition].
 //
 // The package doesn't advance a cluster. It reads a [Situation]: mainly a view.Frame, which is a description of the
 // cluster's state at one moment, and what the run's check.Checker has found.

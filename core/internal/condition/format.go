@@ -6,6 +6,20 @@ import "strings"
 // parentheses. Parse parses it back.
 func (c Condition) String() string { return c.root.format(connectiveNone) }
 
+// MarshalText returns the text of String, so that a condition can be saved, for example with encoding/json.
+func (c Condition) MarshalText() ([]byte, error) { return []byte(c.String()), nil }
+
+// UnmarshalText is the inverse of MarshalText. An empty text is the zero Condition. After an error, the condition is
+// unchanged.
+func (c *Condition) UnmarshalText(text []byte) error {
+	parsed, err := Parse(string(text))
+	if err != nil && len(text) > 0 {
+		return err
+	}
+	*c = parsed
+	return nil
+}
+
 // format returns the text of an expression, in parentheses if the enclosing operator outer binds more
 // tightly.
 func (e expression) format(outer connective) string {
