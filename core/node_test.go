@@ -73,7 +73,7 @@ func TestNodeAloneServesRequestsWithoutACluster(t *testing.T) {
 func TestNodeMethodsOfANodeThatIsDown(t *testing.T) {
 	t.Parallel()
 	n := newNode(t, core.NodeConfig{ID: 1, Membership: voters(1)})
-	require.ErrorIs(t, n.Restart(0), core.ErrNodeUp)
+	require.ErrorIs(t, n.Restart(0, core.OptionChanges{}), core.ErrNodeUp)
 	require.NoError(t, n.Crash(core.CrashLost, 0))
 	_, err := n.Propose("set x 5")
 	require.ErrorIs(t, err, core.ErrNodeDown)
@@ -87,7 +87,7 @@ func TestNodeMethodsOfANodeThatIsDown(t *testing.T) {
 		require.EqualError(t, err, "node is down: S1", name)
 	}
 	require.Zero(t, n.Behind(core.Millisecond))
-	require.NoError(t, n.Restart(7*core.Millisecond))
+	require.NoError(t, n.Restart(7*core.Millisecond, core.OptionChanges{}))
 	require.Equal(t, 7*core.Millisecond, n.Clock())
 	require.Zero(t, n.Behind(7*core.Millisecond))
 	require.Zero(t, n.Behind(6*core.Millisecond))
@@ -257,10 +257,10 @@ func TestMachineThatCannotBeRestoredFailsTheRestart(t *testing.T) {
 	require.NoError(t, n.TakeSnapshot())
 	require.NoError(t, n.Crash(core.CrashLost, 0))
 	broken.restore = true
-	require.EqualError(t, n.Restart(0), "S1's state machine failed in Restore: broken (snapshot up to entry 1/1)")
+	require.EqualError(t, n.Restart(0, core.OptionChanges{}), "S1's state machine failed in Restore: broken (snapshot up to entry 1/1)")
 	require.False(t, n.Up())
 	broken.restore = false
-	require.NoError(t, n.Restart(0))
+	require.NoError(t, n.Restart(0, core.OptionChanges{}))
 }
 
 // If a node receives a snapshot that its state machine cannot read, it goes down instead
@@ -277,7 +277,7 @@ func TestMachineThatCannotBeRestoredTakesTheNodeDown(t *testing.T) {
 	require.ErrorAs(t, n.Ready(), new(*core.MachineFailure))
 	require.False(t, n.Up())
 	require.Contains(t, n.DownReason(), "snapshot")
-	require.Error(t, n.Restart(0))
+	require.Error(t, n.Restart(0, core.OptionChanges{}))
 	require.Contains(t, n.DownReason(), "snapshot")
 }
 

@@ -20,7 +20,6 @@ type (
 	LogID  = memstore.LogID
 	Vote   = memstore.Vote
 
-	Request  = fsm.Request
 	Response = fsm.Response
 )
 

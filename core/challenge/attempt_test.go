@@ -154,7 +154,7 @@ func TestAResultPlaysAgain(t *testing.T) {
 	require.NotContains(t, text, "secret")
 	result := parse(t, text)
 	require.Nil(t, result.Solution)
-	require.True(t, result.SameAs(a.Challenge))
+	require.True(t, result.Definition().SameAs(a.Challenge.Definition()))
 	require.Equal(t, "Kim reach Easy | up = 3", result.Result.Name)
 	again, err := a.Challenge.Replay(result.Result.Lines)
 	require.NoError(t, err)

@@ -28,12 +28,12 @@ var ErrNoChallenge = errors.New("the script is not a challenge, because it has n
 
 // Challenge is a task for a player: a setup, goals, and the moves that are allowed. It must not be modified.
 type Challenge struct {
-	Title, Task, Level string
-	Sources            []string
-	Goals              []script.Reach
-	Allowed            []script.Allow
-	Budget             int // the maximum number of moves; 0 if the script sets none
-	Hints              []string
+	Title, Task string
+	Sources     []string
+	Goals       []script.Reach
+	Allowed     []script.Allow
+	Budget      int // the maximum number of moves; 0 if the script sets none
+	Hints       []string
 	// Reasons are the choices for completing "This is impossible because". Solvable challenges have them too, so that
 	// their presence doesn't reveal whether a challenge is impossible.
 	Reasons   []script.Choice
@@ -134,8 +134,7 @@ func (c *Challenge) addCommand(action script.Action) error {
 		c.Title = a.Text
 	case script.Challenge:
 		c.Task = a.Task
-	case script.Grade:
-		c.Level = a.Name
+	case script.Grade: // Only lists of challenges show the level, and they read it from the script.
 	case script.See:
 		c.Sources = append(c.Sources, a.Text)
 	case script.Hint:
@@ -216,9 +215,6 @@ func (c *Challenge) IsImpossible() bool {
 
 // Definition returns the parts of the challenge that are used to compare it with another.
 func (c *Challenge) Definition() *Definition { return c.definition }
-
-// SameAs is Definition.SameAs for two challenges.
-func (c *Challenge) SameAs(other *Challenge) bool { return c.definition.SameAs(other.definition) }
 
 // Code is the Code of the challenge's Definition.
 func (c *Challenge) Code() string { return c.definition.Code() }

@@ -58,7 +58,7 @@ func TestSameAs(t *testing.T) {
 		{"glassraft 1", "glassraft 1\nconfig seed=99"}: false,
 	} {
 		a, b := parse(t, text), parse(t, strings.ReplaceAll(text, change[0], change[1]))
-		require.Equal(t, same, a.SameAs(b), change)
+		require.Equal(t, same, a.Definition().SameAs(b.Definition()), change)
 		require.Equal(t, same, a.Code() == b.Code(), change)
 	}
 }
@@ -73,7 +73,7 @@ func FuzzParse(f *testing.F) {
 			return
 		}
 		if again, err := challenge.Parse(c.Text()); err == nil {
-			require.True(t, c.SameAs(again))
+			require.True(t, c.Definition().SameAs(again.Definition()))
 		} else {
 			require.Contains(t, text, "----", "only a command that is meant to fail needs its stated output: %v", err)
 		}

@@ -39,7 +39,7 @@ func TestQuizVerdicts(t *testing.T) {
 		require.Equal(t, want == challenge.Open, a.Case != nil, marks)
 
 		result := parse(t, a.Result("Kim"))
-		require.True(t, result.SameAs(a.Challenge))
+		require.True(t, result.Definition().SameAs(a.Challenge.Definition()))
 		again, err := result.Replay(result.Result.Lines)
 		require.NoError(t, err)
 		require.Equal(t, want, again.Verdict(), marks)
@@ -50,7 +50,7 @@ func TestQuizVerdicts(t *testing.T) {
 func TestAnEasierQuizIsAnotherChallenge(t *testing.T) {
 	t.Parallel()
 	for _, other := range []string{"votes appends commits rounds=3 right=1", "votes appends commits rounds=2", "votes rounds=3 right=2"} {
-		require.False(t, parse(t, quiz).SameAs(parse(t, "glassraft 1\nchallenge Be a node.\nbe-a-node "+other+"\n")), other)
+		require.False(t, parse(t, quiz).Definition().SameAs(parse(t, "glassraft 1\nchallenge Be a node.\nbe-a-node "+other+"\n").Definition()), other)
 	}
 }
 

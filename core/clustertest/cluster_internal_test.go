@@ -132,7 +132,7 @@ func TestTheLinkOpensAtTheViolation(t *testing.T) {
 	t.Log(output)
 	short, err := base64.RawURLEncoding.DecodeString(regexp.MustCompile(`#run2\.\d+\.(.+)`).FindStringSubmatch(output)[1])
 	require.NoError(t, err)
-	run, err := script.LoadShort(short, func() core.Observer { return check.New() })
+	run, err := script.LoadShort(short, func() core.Observer { return check.New() }, nil)
 	require.NoError(t, err)
 	require.EqualValues(t, run.At(), run.Observer().(*check.Checker).Judge().Violations[0].Event)
 }

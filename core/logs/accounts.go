@@ -156,13 +156,3 @@ func addQuotes(accounts []*recording.Account, sources []Source, names map[string
 		})
 	}
 }
-
-// Recordings returns the timeline of each cluster in the logs.
-func (r *Reader) Recordings(o Options) (all []*recording.Recording) {
-	for _, d := range r.analyse() {
-		v, done := wording.NewVoice(d, o.Anonymous)
-		all = append(all, timeline.Moments(v))
-		done()
-	}
-	return all
-}

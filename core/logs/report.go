@@ -41,19 +41,11 @@ type Report struct {
 
 // Incident is one occurrence in the report, such as a lost leader, with its explanation.
 type Incident struct {
-	When   string // the time as the logs show it, such as "16:06:15.340", or "an unknown time"
+	When   string // the time as the logs show it, such as "16:06:15.340", or "" if the logs have no times
 	Title  string
 	Claims []Claim
 
 	gap *analysis.LeaderGap // the period without a leader that the incident describes; nil for other incidents
-}
-
-// Time returns When, or "" if the logs have no times.
-func (i Incident) Time() string {
-	if i.When == wording.UnknownTime {
-		return ""
-	}
-	return i.When
 }
 
 // Claim is a sentence with the lines that prove it.
@@ -208,7 +200,7 @@ func (r *Report) passages(script func(*analysis.LeaderGap) string) recording.Rep
 		section(title)
 	}
 	for _, incident := range r.Incidents {
-		title := recording.Passage{Kind: recording.Incident, When: incident.Time(), Title: incident.Title, Text: incident.Title}
+		title := recording.Passage{Kind: recording.Incident, When: incident.When, Title: incident.Title, Text: incident.Title}
 		if title.When != "" {
 			title.Text = title.When + " " + title.Title
 		}

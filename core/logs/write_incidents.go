@@ -34,7 +34,11 @@ func (w *reportWriter) writeIncidents() {
 	}
 	slices.SortStableFunc(all, func(a, b pendingIncident) int { return cmp.Compare(a.at, b.at) })
 	for _, e := range all {
-		w.out.Incidents = append(w.out.Incidents, e.explain())
+		incident := e.explain()
+		if incident.When == wording.UnknownTime { // That phrase is only for sentences.
+			incident.When = ""
+		}
+		w.out.Incidents = append(w.out.Incidents, incident)
 	}
 }
 

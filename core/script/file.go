@@ -73,18 +73,6 @@ func (f *File) Span(i int) (first, end, outputEnd int) {
 	return c.Line - 1, c.end, c.outputEnd
 }
 
-// Events returns the events of the script's Do commands. It omits those that other commands, such as
-// run, would cause.
-func (f *File) Events() []core.Event {
-	var events []core.Event
-	for _, c := range f.Commands {
-		if do, ok := c.Action.(Do); ok {
-			events = append(events, do.Event)
-		}
-	}
-	return events
-}
-
 // InteractionConfig returns the configuration for etcd/raft's interaction scripts. It has rafttest's options
 // (raftConfigStub), and a durable state machine that accepts any text. As in rafttest, the driver creates a snapshot
 // whenever raft asks for one, and never calls ReportSnapshot. The responses of a node's append and apply threads return

@@ -68,7 +68,7 @@ func TestAgainDoesTheSameEventsWithAMendedDriver(t *testing.T) {
 			require.Equal(t, mended, string(loaded.Trace()))
 			require.NoError(t, loaded.Seek(end))
 			require.Equal(t, trace, string(loaded.Trace()))
-			short, err := script.LoadShort(script.SaveShort(h), observer)
+			short, err := script.LoadShort(script.SaveShort(h), observer, nil)
 			require.NoError(t, err)
 			require.Equal(t, mended, string(short.Trace()))
 			f, err := script.Parse(script.Format(h.Config(), h.Events()))

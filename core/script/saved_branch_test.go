@@ -27,7 +27,7 @@ func TestFilesAndLinksOpenOnTheCurrentBranch(t *testing.T) {
 			require.NoError(t, h.Seek(at))
 			file, err := script.Load(script.SaveOnBranch(h), nil)
 			require.NoError(t, err)
-			link, err := script.LoadShort(script.SaveShort(h), nil)
+			link, err := script.LoadShort(script.SaveShort(h), nil, nil)
 			require.NoError(t, err)
 			for _, loaded := range []*history.History{file, link} {
 				require.Equal(t, h.Len(), loaded.Len())

@@ -62,7 +62,7 @@ func TestLinksOfEachReleaseOpenWhole(t *testing.T) {
 		want, link, _ := strings.Cut(row, " run")
 		saved, err := base64.RawURLEncoding.DecodeString(link[strings.LastIndex(link, ".")+1:])
 		require.NoError(t, err)
-		h, err := script.LoadShort(saved, observer)
+		h, err := script.LoadShort(saved, observer, nil)
 		requireOpened(t, name, want, h, err)
 	}
 }

@@ -42,13 +42,13 @@ func TestShortFormIsTheSameHistory(t *testing.T) {
 	suite.Check(t, func(t *rapid.T) {
 		h := grown(t)
 		saved := script.SaveShort(h)
-		back, err := script.LoadShort(saved, observer)
+		back, err := script.LoadShort(saved, observer, nil)
 		require.NoError(t, err)
 		require.Equal(t, outline(h), outline(back))
 		require.Equal(t, string(h.Trace()), string(back.Trace()))
 		require.Equal(t, saved, script.SaveShort(back))
 
-		back, err = script.LoadShort(append(saved, 0, 1, 2), observer)
+		back, err = script.LoadShort(append(saved, 0, 1, 2), observer, nil)
 		require.NoError(t, err, "data after the end must be ignored")
 		require.Equal(t, outline(h), outline(back))
 	})
@@ -61,11 +61,11 @@ func TestDamagedShortFormIsRefused(t *testing.T) {
 		h := grown(t)
 		saved := script.SaveShort(h)
 		at := rapid.IntRange(0, len(saved)-1).Draw(t, "at")
-		_, err := script.LoadShort(saved[:at], observer)
+		_, err := script.LoadShort(saved[:at], observer, nil)
 		require.Error(t, err)
 		changed := bytes.Clone(saved)
 		changed[at] ^= 1 << rapid.IntRange(0, 7).Draw(t, "bit")
-		if back, err := script.LoadShort(changed, observer); err == nil {
+		if back, err := script.LoadShort(changed, observer, nil); err == nil {
 			require.Equal(t, outline(h), outline(back), "only bits after the end may change without effect")
 		}
 	})
@@ -94,7 +94,7 @@ func TestShortFormRefuses(t *testing.T) {
 		{"places for ever", texts(jumping(300)), script.ErrCostly},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			_, err := script.LoadShort(row.saved, observer)
+			_, err := script.LoadShort(row.saved, observer, nil)
 			require.ErrorIs(t, err, row.is)
 		})
 	}
@@ -162,11 +162,11 @@ func FuzzLoadShort(f *testing.F) {
 		if !raw {
 			saved = texts(text)
 		}
-		h, err := script.LoadShort(saved, nil)
+		h, err := script.LoadShort(saved, nil, nil)
 		if err != nil {
 			return
 		}
-		back, err := script.LoadShort(script.SaveShort(h), nil)
+		back, err := script.LoadShort(script.SaveShort(h), nil, nil)
 		require.NoError(t, err)
 		require.Equal(t, outline(h), outline(back))
 	})

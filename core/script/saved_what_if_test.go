@@ -68,7 +68,7 @@ func TestAQuestionIsSavedWithItsRun(t *testing.T) {
 		}
 		check(script.Load(script.Save(h), nil))
 		check(script.Load(script.SaveOnBranch(h), nil))
-		check(script.LoadShort(script.SaveShort(h), nil))
+		check(script.LoadShort(script.SaveShort(h), nil, nil))
 	}
 }
 

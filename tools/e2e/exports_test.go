@@ -233,12 +233,21 @@ func TestSlowExports(t *testing.T) {
 	}
 }
 
-// replayed runs a script natively and returns the hash of its trace.
-func replayed(t *testing.T, text string) string {
+// runNatively runs a script outside the browser. No command may fail.
+func runNatively(t *testing.T, text string) *history.History {
 	t.Helper()
 	file, err := script.Parse(text)
 	require.NoError(t, err)
-	sum := sha256.Sum256(history.TraceOf(file.Config, file.Events()))
+	runner, err := script.NewRunner(file)
+	require.NoError(t, err)
+	require.Empty(t, runner.Run().Differences)
+	return runner.History()
+}
+
+// replayed runs a script natively and returns the hash of its trace.
+func replayed(t *testing.T, text string) string {
+	t.Helper()
+	sum := sha256.Sum256(runNatively(t, text).Trace())
 	return hex.EncodeToString(sum[:])
 }
 

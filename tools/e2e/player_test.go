@@ -280,7 +280,7 @@ func TestSlowPlayerReportsASolvedChallenge(t *testing.T) {
 	require.Equal(t, text, evaluate[string](p, "solutions[0].result"))
 	result, err := challenge.Parse(text)
 	require.NoError(t, err)
-	require.True(t, result.SameAs(c))
+	require.True(t, result.Definition().SameAs(c.Definition()))
 	require.Equal(t, c.Solution, result.Result.Lines)
 }
 

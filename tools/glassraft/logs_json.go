@@ -84,7 +84,7 @@ func newJSONReport(r *logs.Report) jsonReport {
 			return jsonAdvice{Text: a.Text, Link: a.Link, Destructive: a.Destructive}
 		}),
 		Incidents: jsonList(r.Incidents, func(i logs.Incident) jsonIncident {
-			return jsonIncident{When: i.Time(), Title: i.Title, Sentences: jsonList(i.Claims, newJSONSentence)}
+			return jsonIncident{When: i.When, Title: i.Title, Sentences: jsonList(i.Claims, newJSONSentence)}
 		}),
 		OmittedIncidents: r.Omitted,
 		Unexplained:      jsonList(r.Unexplained, newJSONSentence),

@@ -26,7 +26,7 @@ func TestLogsJSONKeepsItsFormat(t *testing.T) {
 		Next: []logs.Advice{{Text: "Make a backup.", Link: "https://etcd.io/docs/", Lesson: "lesson.prevote"}, {Text: "Replace a.", Destructive: true}},
 		Incidents: []logs.Incident{
 			{When: "10:00:02.500", Title: "a stopped", Claims: []logs.Claim{{Text: "It probably lost power.", Guess: true, Lines: lines}}},
-			{When: "an unknown time", Title: "a started"},
+			{Title: "a started"},
 		},
 		Seen:        []logs.Claim{{Text: "a last started empty."}},
 		Omitted:     2,

@@ -39,7 +39,7 @@ func Describe(run *history.History) (string, bool) {
 	if len(fragment) > script.LinkLengthMax {
 		return "", false
 	}
-	if _, err := script.LoadShort(short, nil); err != nil { // The web app limits the work that a link may cause.
+	if _, err := script.LoadShort(short, nil, nil); err != nil { // The web app limits the work that a link may cause.
 		return "", false
 	}
 	return fmt.Sprintf("To see event %d and all before it, run glassraft serve (or make run), and open\n%s#%s", run.Len(), pageAddress, fragment), true

@@ -108,7 +108,7 @@ func TestEveryChallengeHasAllItsParts(t *testing.T) {
 		titles[p.Title] = true
 		require.NotEqual(t, p.Task, p.Title, c.Name)
 		require.LessOrEqual(t, utf8.RuneCountInString(p.Task), 160, c.Name)
-		require.NotEmpty(t, p.Level, c.Name)
+		require.NotEmpty(t, c.Level, c.Name)
 		require.NotEmpty(t, p.Sources, c.Name)
 		require.NotEmpty(t, p.Teaches, c.Name)
 		require.Contains(t, []int{2, 3}, len(p.Hints), "%s: hints", c.Name)

@@ -137,7 +137,7 @@ func TestATeacherWritesSolvesAndSharesAChallenge(t *testing.T) {
 	require.Nil(t, student.Challenges.Attempt().Challenge.Solution)
 	original, err := challenge.Parse(full)
 	require.NoError(t, err)
-	require.True(t, original.SameAs(student.Challenges.Attempt().Challenge))
+	require.True(t, original.Definition().SameAs(student.Challenges.Attempt().Challenge.Definition()))
 	for id, want := range map[action.ID]string{action.SaveChallenge: shared, action.SaveFullChallenge: full} {
 		pagetest.Act(t, x.Model, id, "")
 		require.Equal(t, want, string(x.Window.TakeRequests()[0].(browser.Download).Bytes))
