@@ -12,8 +12,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
-	"glassraft/core/internal/english"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/core/script"
 )
 

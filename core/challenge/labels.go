@@ -6,8 +6,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/core/script"
 	"glassraft/core/view"
 )

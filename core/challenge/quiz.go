@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/core/script"
 )
 

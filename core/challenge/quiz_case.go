@@ -7,9 +7,9 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/membership"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/core/view"
 )
 

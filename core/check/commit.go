@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // commitRecord identifies the last entry that is known to have been committed during a term.

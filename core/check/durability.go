@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
+	"glassraft/core/say/english"
 )
 
 // This file checks the second half of Durable Commit: a committed entry has to stay on disk. When an entry is

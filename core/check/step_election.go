@@ -4,8 +4,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // This file checks terms, campaigns, votes and the end of a leadership.

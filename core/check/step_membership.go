@@ -8,10 +8,10 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // This file has the checker's own model of a configuration, and checks membership changes.

@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
+	"glassraft/core/say/english"
 )
 
 // This file checks reads through ReadIndex. A follower confirms the leader by echoing a heartbeat's context. The

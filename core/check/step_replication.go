@@ -4,7 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
+	"glassraft/core/say/english"
 )
 
 // This file checks what leaders and followers tell each other about their logs, and what they commit.

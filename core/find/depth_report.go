@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
+	"glassraft/core/say/english"
 	"glassraft/core/schedule"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/find/internal/knownfault"
-	"glassraft/core/internal/english"
 	"glassraft/core/recovery"
+	"glassraft/core/say/english"
 )
 
 // KnownFault is a known bug in etcd/raft that a search has run into.

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/machine"
 	"glassraft/core/internal/session"
+	"glassraft/core/say/english"
 	"glassraft/core/script"
 )
 

@@ -8,8 +8,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/pagelink"
+	"glassraft/core/say/english"
 	"glassraft/core/script"
 )
 

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"unicode"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/reading"
@@ -19,6 +18,7 @@ import (
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/logs/recording"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // Accounts reads logs and returns everything that the web app shows for each cluster: the report, the timeline, and the

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"io"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/reading"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
+	"glassraft/core/say/english"
 )
 
 // ErrNoRaft is returned if no file has a line about Raft.

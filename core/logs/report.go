@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/advice"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/logs/recording"
+	"glassraft/core/say/english"
 )
 
 // Options says how a report is written.

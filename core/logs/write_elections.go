@@ -6,11 +6,11 @@ import (
 	"maps"
 	"slices"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // explainElection names the winner of a term and its voters.

@@ -1,9 +1,9 @@
 package logs
 
 import (
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/wording"
+	"glassraft/core/say/english"
 )
 
 // description is what a report can say about a finding.

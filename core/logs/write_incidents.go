@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // incidentsMax is the maximum number of incidents in a report. A cluster can lose its leader thousands of

@@ -3,12 +3,12 @@ package logs
 import (
 	"fmt"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // describeLostLeader describes the worst period without a leader, and counts the others.

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/reading"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
+	"glassraft/core/say/english"
 )
 
 // writeProgramNotes applies to programs other than etcd. It names the program, and says what the report assumes and

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/logs/recording"
+	"glassraft/core/say/english"
 )
 
 // describeForcedCluster describes a start with --force-new-cluster.

@@ -8,12 +8,12 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // ErrNoElection is returned if the logs do not show who won a term.

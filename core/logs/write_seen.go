@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/reading"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
+	"glassraft/core/say/english"
 )
 
 // seenLogsMax limits the number of logs whose last lines a report quotes.

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
@@ -14,6 +13,7 @@ import (
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/logs/recording"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // writeSummary writes the verdict, the other main problems, the cluster's state at the end of the logs, and the

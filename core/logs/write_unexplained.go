@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/reading"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // Limits for the list of unexplained lines.

@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
+	"glassraft/core/say/english"
 	"glassraft/core/view"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/internal/english"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // brokenState records which violations, driver bugs and ignored rules the story already contains. Each property, bug

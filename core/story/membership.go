@@ -5,12 +5,12 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/deadend"
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/ledger"
 	"glassraft/core/internal/logged"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // membershipState tracks the newest configuration. Each change is told once, when the first node applies it.

@@ -3,9 +3,9 @@ package story
 import (
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // namesMax is the largest number of nodes that a text lists by name. For more nodes, it gives their count.

@@ -7,12 +7,12 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/ledger"
 	"glassraft/core/internal/logged"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/fsm"
 )
 

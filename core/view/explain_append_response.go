@@ -6,9 +6,9 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/logged"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // This file explains the responses of followers to append requests and heartbeats.

@@ -8,8 +8,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // This file explains crashes, panics, power cuts, restarts and pauses: what a node loses, and how it continues.

@@ -7,9 +7,9 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/logged"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // This file explains what a leader does after a configuration change, and elections in which a

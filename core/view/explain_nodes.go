@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // This file explains new nodes, and whether they are members of the cluster.

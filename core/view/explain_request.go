@@ -4,9 +4,9 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/internal/logged"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // This file explains what a node does with a client's request, and how requests end.

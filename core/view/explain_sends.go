@@ -8,8 +8,8 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
-	"glassraft/core/internal/english"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // This file says which messages a node sends.

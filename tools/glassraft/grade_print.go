@@ -7,7 +7,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"glassraft/wasm/english"
+	"glassraft/core/say/english"
 	"glassraft/wasm/grade"
 	"glassraft/wasm/grade/table"
 )

@@ -5,7 +5,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/wasm/english"
+	"glassraft/core/say/english"
 )
 
 // OptionsOf returns the options that stand for those of a whole cluster: the options of its first node.

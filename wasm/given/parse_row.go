@@ -7,7 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/wasm/english"
+	"glassraft/core/say/english"
 )
 
 // row is the text of one log, and the result of parsing it.

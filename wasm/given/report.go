@@ -2,7 +2,7 @@ package given
 
 import (
 	"fmt"
-	"glassraft/wasm/english"
+	"glassraft/core/say/english"
 	"slices"
 	"strings"
 )

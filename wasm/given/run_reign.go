@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/wasm/english"
+	"glassraft/core/say/english"
 )
 
 // playReign executes one term: the election, and then the replication of older entries, of the leader's empty entry and

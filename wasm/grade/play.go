@@ -8,7 +8,7 @@ import (
 
 	"glassraft/core/challenge"
 	"glassraft/core/say"
-	"glassraft/wasm/english"
+	"glassraft/core/say/english"
 )
 
 // Outcome is what some moves achieve. Results with the same moves for one challenge share it.

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"glassraft/core/say"
-	"glassraft/wasm/english"
+	"glassraft/core/say/english"
 	"glassraft/wasm/internal/filekind"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core/internal/english"
+	"glassraft/core/say/english"
 )
 
 // DescribeUnknown quotes an unknown name, and suggests the nearest legal one. If none is close, it lists the legal

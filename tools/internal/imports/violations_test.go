@@ -67,7 +67,7 @@ func (r rule) checkImport(path string) string {
 	case path == "unsafe" && !r.unsafe:
 		return "only core/internal/raftstate may bypass the type system"
 	case isInModule(path):
-		if !matchesAny(r.inside, relativePath(path)) && (relativePath(path) != everywhere || r.packages == "memstore" || r.packages == "fsm") {
+		if !matchesAny(r.inside, relativePath(path)) && (!matches(everywhere, relativePath(path)) || r.packages == "memstore" || r.packages == "fsm") {
 			return "not among what it may import of this module: " + joinPatterns(r.inside)
 		}
 	case isStandard(path):

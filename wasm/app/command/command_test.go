@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/core/say/english"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
-	"glassraft/wasm/english"
 	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/picture/stage"

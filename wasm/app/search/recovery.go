@@ -8,9 +8,9 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/recovery"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/notice"
-	"glassraft/wasm/english"
 )
 
 func (m *Model) checker() *check.Checker { return m.session.History().Observer().(*check.Checker) }

@@ -7,11 +7,11 @@ import (
 
 	"glassraft/core/challenge"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/core/script"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/english"
 	"glassraft/wasm/mode/course"
 	"glassraft/wasm/picture/panels"
 )

@@ -6,8 +6,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/core/view"
-	"glassraft/wasm/english"
 )
 
 // shortfall says how many voters a node needs, and why it can't get them. It returns "" if it can get them.

@@ -3,9 +3,9 @@ package requests
 import (
 	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/core/view"
 	"glassraft/fsm"
-	"glassraft/wasm/english"
 )
 
 // This file's functions return translated text. They truncate each key, value or command to lettersMax letters.

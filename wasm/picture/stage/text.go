@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode"
 
-	"glassraft/wasm/english"
+	"glassraft/core/say/english"
 )
 
 // IsWide reports whether a character is Chinese, Japanese or Korean, or a full-width symbol.

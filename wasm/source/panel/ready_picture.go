@@ -10,9 +10,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/english"
 	"glassraft/wasm/source/follow"
 	"glassraft/wasm/vdom"
 )

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
+	"glassraft/core/say/english"
 )
 
 // excerptMax is the longest period that logs can cover and still count as a short excerpt, if they show no etcd

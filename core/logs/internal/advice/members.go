@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // findSignalSender returns the advice to trace a stop signal, with the given first sentence.

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/wording"
+	"glassraft/core/say/english"
 )
 
 var usePreVote = Step{Text: "Enable `--pre-vote`. With pre-vote, a member checks whether it could win an election before it increases its term, which prevents this problem. It has been the default since etcd 3.5.", Lesson: "lesson.prevote"}

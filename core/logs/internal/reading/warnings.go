@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/say/english"
 )
 
 // Template is the pattern of warnings that differ only in numbers, ids, addresses, paths and quoted text.

@@ -5,11 +5,11 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/logs/recording"
+	"glassraft/core/say/english"
 )
 
 // apply updates a node's state, and returns the sentence about the change. It returns "" if there is

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/reading"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // FileNames returns short, unique names for the files.

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strconv"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/say/english"
 )
 
 // UnknownTime is printed in place of a time if the logs have no timestamps.

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 )
 
 // MemberName returns the name of a member. For an unknown member it returns the ID, or "" if the ID is 0 or the report

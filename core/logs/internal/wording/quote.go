@@ -3,9 +3,9 @@ package wording
 import (
 	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/quote"
+	"glassraft/core/say/english"
 )
 
 // Redacted replaces a text that an anonymous report may not show.

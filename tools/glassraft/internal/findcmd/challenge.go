@@ -6,10 +6,10 @@ import (
 
 	"glassraft/core/challenge"
 	"glassraft/core/find"
+	"glassraft/core/say/english"
 	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/glassraft/internal/scriptfile"
-	"glassraft/wasm/english"
 )
 
 // solve tries every sequence of a challenge's moves, and prints a shortest solution or how far it got.

@@ -7,8 +7,8 @@ import (
 	"fmt"
 
 	"glassraft/core/find"
+	"glassraft/core/say/english"
 	"glassraft/tools/glassraft/internal/cli"
-	"glassraft/wasm/english"
 )
 
 // exhaustiveFlags holds the flags of the exhaustive search.

@@ -12,10 +12,10 @@ import (
 	"strings"
 
 	"glassraft/core/find"
+	"glassraft/core/say/english"
 	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/glassraft/internal/scriptfile"
-	"glassraft/wasm/english"
 )
 
 // Subcommand is glassraft find.

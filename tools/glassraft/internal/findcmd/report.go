@@ -10,10 +10,10 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/find"
 	"glassraft/core/history"
+	"glassraft/core/say/english"
 	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/wasm/app/link"
-	"glassraft/wasm/english"
 )
 
 // report prints the scripts of the runs that were found, and a summary to stderr. It returns

@@ -11,11 +11,11 @@ import (
 	"glassraft/core/challenge"
 	"glassraft/core/check"
 	"glassraft/core/history"
+	"glassraft/core/say/english"
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/glassraft/internal/scriptfile"
-	"glassraft/wasm/english"
 )
 
 // resultCaution follows the verdict on a result, which anybody can make say "Solved". It takes the file's name.

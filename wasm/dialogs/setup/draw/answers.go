@@ -7,9 +7,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/dialogs/setup"
-	"glassraft/wasm/english"
 	"glassraft/wasm/given"
 	"glassraft/wasm/ui"
 )

@@ -5,9 +5,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/logs/recording"
+	"glassraft/core/say/english"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/english"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/ui"
 )

@@ -6,7 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/wasm/english"
+	"glassraft/core/say/english"
 	"glassraft/wasm/narration/stop"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/table"

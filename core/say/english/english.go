@@ -35,12 +35,18 @@ func plural(noun string) string {
 	return noun + "s"
 }
 
-// ListValues lists nodes for a sentence: "S1", "S1, S2 and S3", or "nobody". It is generic because it can't name
-// core.NodeID: core imports this package.
-func ListValues[T fmt.Stringer](values []T) string {
-	items := make([]string, len(values))
+// Names returns the result of each value's String method.
+func Names[T fmt.Stringer](values []T) []string {
+	names := make([]string, len(values))
 	for i, value := range values {
-		items[i] = value.String()
+		names[i] = value.String()
 	}
-	return cmp.Or(say.List(items), say.Text("nobody"))
+	return names
 }
+
+// List joins values for use in a sentence: "S1, S2 and S4". It returns "" if there are none.
+func List[T fmt.Stringer](values []T) string { return say.List(Names(values)) }
+
+// ListValues is like [List], but returns "nobody" if there are no values. It is meant for nodes, and is generic because
+// it can't name core.NodeID: core imports this package.
+func ListValues[T fmt.Stringer](values []T) string { return cmp.Or(List(values), say.Text("nobody")) }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/core/internal/english"
+	"glassraft/core/say/english"
 )
 
 func TestFormatting(t *testing.T) {
@@ -22,6 +22,8 @@ func TestFormatting(t *testing.T) {
 		{"one in prose", english.CountInProse(1, "member"), "one member"},
 		{"several in prose", english.CountInProse(3, "member"), "3 members"},
 		{"values", english.ListValues([]time.Month{time.May, time.June}), "May and June"},
+		{"no values", english.ListValues([]time.Month{}), "nobody"},
+		{"empty list", english.List([]time.Month{}), ""},
 	} {
 		require.Equal(t, test.want, test.got, test.name)
 	}
@@ -32,6 +34,8 @@ func TestClipping(t *testing.T) {
 	for _, test := range []struct{ name, got, want string }{
 		{"Clip at the limit", english.Clip("äöüß", 4), "äöüß"},
 		{"Clip counts the ellipsis", english.Clip("äöüßx", 4), "äöü…"},
+		{"ClipStart at the limit", english.ClipStart("äöüß", 4), "äöüß"},
+		{"ClipStart counts the ellipsis", english.ClipStart("xäöüß", 4), "…öüß"},
 		{"ClipAfter at the limit", english.ClipAfter("äöüß", 4), "äöüß"},
 		{"ClipAfter adds the ellipsis", english.ClipAfter("äöüßx", 4), "äöüß…"},
 		{"ClipBytes at the limit", english.ClipBytes("äö", 4), "äö"},

@@ -13,6 +13,14 @@ func Clip(text string, runesMax int) string {
 	return ClipAfter(text, runesMax-1)
 }
 
+// ClipStart is like [Clip], but keeps the end of the text.
+func ClipStart(text string, runesMax int) string {
+	if runes := []rune(text); len(runes) > runesMax {
+		return "…" + string(runes[len(runes)-runesMax+1:])
+	}
+	return text
+}
+
 // ClipAfter keeps the first n characters of text, and appends "…" if there were more.
 func ClipAfter(text string, n int) string {
 	if utf8.RuneCountInString(text) <= n {
