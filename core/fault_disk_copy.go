@@ -86,7 +86,7 @@ func (c *Cluster) restoreDisk(e RestoreDisk) error {
 		if err != nil {
 			return err
 		}
-		return n.RestoreDisk(d)
+		return n.restoreDisk(d)
 	})
 }
 
@@ -107,12 +107,11 @@ func (c *Cluster) findDiskCopy(e RestoreDisk) (DiskCopy, error) {
 	return DiskCopy{}, refusal(ErrNoSuchCopy, "the disk of {node} was never copied", e.Node)
 }
 
-// RestoreDisk replaces the node's disk with a copy, of this or another node's disk. The
+// restoreDisk replaces the node's disk with a copy, of this or another node's disk. The
 // node keeps its id, which is not on the disk. It returns ErrNodeUp if the node is up,
 // and ErrConfig if the copy's log was compacted beyond its snapshot, unless the node has
 // Options.DurableMachine.
-// For a node of a cluster, don't call this method: pass the [RestoreDisk] event to [Cluster.Do].
-func (n *Node) RestoreDisk(d DiskCopy) error {
+func (n *Node) restoreDisk(d DiskCopy) error {
 	switch {
 	case n.rn != nil:
 		return say.Error("{name}: {value}", ErrNodeUp, n.id)

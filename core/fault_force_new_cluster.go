@@ -17,11 +17,10 @@ import (
 // that the survivor does not know to be committed, writes changes that remove all other
 // nodes, and treats those changes as committed.
 
-// ForceNewCluster rewrites the log of a node that is down, so that it becomes the only voter. It returns
+// forceNewCluster rewrites the log of a node that is down, so that it becomes the only voter. It returns
 // ErrNodeUp if the node is up, ErrDiskHangs if the disk hangs, and ErrNothingNew if the
 // node is already the only member.
-// For a node of a cluster, don't call this method: pass the [ForceNewCluster] event to [Cluster.Do].
-func (n *Node) ForceNewCluster() error {
+func (n *Node) forceNewCluster() error {
 	switch {
 	case n.rn != nil:
 		return say.Error("{name}: {value}", ErrNodeUp, n.id)

@@ -134,19 +134,6 @@ func TestNewNodeRefusesInvalidTimes(t *testing.T) {
 	}
 }
 
-// Without a cluster, NodeConfig.Now is always 0 unless the caller sets it.
-func TestClockOfANodeAloneGoesOnAfterItsDiskHung(t *testing.T) {
-	t.Parallel()
-	n := newNode(t, core.NodeConfig{ID: 1, Membership: voters(1)})
-	require.NoError(t, n.Tick(100))
-	require.NoError(t, n.SetDisk(core.Hangs))
-	require.NoError(t, n.Campaign())
-	require.True(t, n.Stuck())
-	require.NoError(t, n.SetDisk(1000))
-	require.False(t, n.Stuck())
-	require.Equal(t, 100*core.Millisecond, n.Clock())
-}
-
 func TestStubNetworkCountsAndLogsWhatItDoesNotDeliver(t *testing.T) {
 	t.Parallel()
 	var log bytes.Buffer

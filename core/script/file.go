@@ -117,7 +117,7 @@ func (f *File) String() string {
 	for _, c := range f.Commands {
 		b.WriteString(c.Comment)
 		if a, is := c.Action.(Answer); is {
-			for _, line := range strings.Split(a.Command, "\n") {
+			for _, line := range strings.Split(a.command, "\n") {
 				b.WriteString(strings.TrimSpace("# "+line) + "\n")
 			}
 			continue
@@ -127,10 +127,10 @@ func (f *File) String() string {
 	return b.String() + f.Closing
 }
 
-// WithOutputs returns the script's text with updated expected outputs. outputs must have one element for each command.
+// withOutputs returns the script's text with updated expected outputs. outputs must have one element for each command.
 // Each element becomes its command's expected output, unless the script already has a matching one. If it is empty, the
 // old expected output is removed instead. Everything else is preserved, including the line endings.
-func (f *File) WithOutputs(outputs []string) string {
+func (f *File) withOutputs(outputs []string) string {
 	var b strings.Builder
 	at := 0
 	copyTo := func(end int) {

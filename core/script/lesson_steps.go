@@ -36,7 +36,7 @@ func (f *File) StepNames() []string {
 	for _, c := range f.Commands {
 		switch a := c.Action.(type) {
 		case Step:
-			named = a.Name
+			named = a.name
 		case Say, Ask:
 			n, err := strconv.Atoi(named)
 			switch {

@@ -64,7 +64,7 @@ func FuzzParse(f *testing.F) {
 			}
 			outputs = append(outputs, *c.Expected)
 		}
-		once, err := script.Parse(file.WithOutputs(outputs))
+		once, err := script.Parse(script.WithOutputs(file, outputs))
 		require.NoError(t, err)
 		require.Equal(t, file.String(), once.String())
 	})

@@ -75,23 +75,23 @@ func (p *fileParser) parseSubtest(words []string) error {
 	return nil
 }
 
-// ErrNoVersion is returned for a Glassraft script that lacks the line "glassraft 1".
-var ErrNoVersion = errors.New("the first line, " + versionVerb + " " + version + ", is missing")
+// errNoVersion is returned for a Glassraft script that lacks the line "glassraft 1".
+var errNoVersion = errors.New("the first line, " + versionVerb + " " + version + ", is missing")
 
-// CheckVersion returns ErrNoVersion if the file was parsed as an interaction script, but is evidently a Glassraft
+// CheckVersion returns an error if the file was parsed as an interaction script, but is evidently a Glassraft
 // script: it has a command that rafttest rejects, and does not list that rejection as the expected output.
 func (f *File) CheckVersion() error {
 	usesOwnVerbs := f.hasGlassraftVerbs()
 	for _, c := range f.Commands {
 		a, is := c.Action.(Answer)
-		if !is || !a.Refused || a.Text == outputOK {
+		if !is || !a.refused || a.text == outputOK {
 			continue
 		}
 		// A mismatched output may just be a mistake in one of etcd/raft's scripts, so it counts only if the
 		// script also uses Glassraft's own verbs.
-		if c.Expected == nil || usesOwnVerbs && !transcript.Same(*c.Expected, a.Text+"\n") {
-			verb, _ := firstWord(a.Command)
-			return LineError{c.Line, fmt.Errorf("%w; add it, or the file is treated as one of etcd/raft's own scripts, in which this %s does nothing (%s)", ErrNoVersion, verb, a.Text)}
+		if c.Expected == nil || usesOwnVerbs && !transcript.Same(*c.Expected, a.text+"\n") {
+			verb, _ := firstWord(a.command)
+			return LineError{c.Line, fmt.Errorf("%w; add it, or the file is treated as one of etcd/raft's own scripts, in which this %s does nothing (%s)", errNoVersion, verb, a.text)}
 		}
 	}
 	return nil

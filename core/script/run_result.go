@@ -64,7 +64,7 @@ func (r *Runner) Run() Result {
 	for len(outputs) < len(r.file.Commands) {
 		outputs = append(outputs, "") // the script stopped before this command
 	}
-	result.Text = textfile.WithUnixNewlines(textfile.SplitLines(r.file.withQuotedControls().WithOutputs(outputs)))
-	result.Content = r.file.encoding.Encode(r.file.WithOutputs(outputs))
+	result.Text = textfile.WithUnixNewlines(textfile.SplitLines(r.file.withQuotedControls().withOutputs(outputs)))
+	result.Content = r.file.encoding.Encode(r.file.withOutputs(outputs))
 	return result
 }

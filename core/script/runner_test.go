@@ -31,12 +31,13 @@ func TestEveryExampleRuns(t *testing.T) {
 			f, err := script.Parse("glassraft 1\n" + v.Before + v.Example + "\n")
 			require.NoError(t, err)
 			last := f.Commands[len(f.Commands)-1]
+			group := v.Group()
 			if last.You { // The example is that of the command after "you".
 				require.Equal(t, v.Example, v.Name+" "+last.Action.String())
-				v.Name, v.Group = "crash", script.GroupEvent
+				v.Name, group = "crash", script.GroupEvent
 			}
 			require.True(t, strings.HasPrefix(last.Action.String(), v.Name))
-			require.Equal(t, v.Group == script.GroupEvent, isEvent(last.Action), "%v", last.Action)
+			require.Equal(t, group == script.GroupEvent, isEvent(last.Action), "%v", last.Action)
 			back, err := script.ParseCommand(last.Action.String())
 			require.NoError(t, err)
 			require.Equal(t, last.Action, back)
@@ -48,7 +49,7 @@ func TestEveryExampleRuns(t *testing.T) {
 				if o.Command.Line != last.Line {
 					continue
 				}
-				switch v.Group {
+				switch group {
 				case script.GroupEvent:
 					require.Equal(t, 1, o.Events)
 				case script.GroupMany:
@@ -325,7 +326,7 @@ func TestRunContinuesAfterSteps(t *testing.T) {
 		_, more := runner.Step()
 		require.True(t, more)
 	}
-	runner.Do(script.SetLevel{Level: script.LevelInfo})
+	runner.Do(script.SetLevelInfo)
 	require.Equal(t, text+"----\nS2 crashed\n", runner.Run().Text)
 }
 
