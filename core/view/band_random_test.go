@@ -100,7 +100,7 @@ func TestBandsOfRandomRunsMatchTheEvents(t *testing.T) {
 				}
 				effects, err := h.Do(e)
 				require.NoError(t, err)
-				f = view.Recapture(f, h.Cluster())
+				f = view.RecaptureWithoutValues(f, h.Cluster())
 				d.record(effects, f)
 				seen = append(seen, h.Bands(false))
 				for _, b := range slices.Concat(seen[i], h.Bands(true)) {

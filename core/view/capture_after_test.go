@@ -57,7 +57,7 @@ func captureAfterIsCapture(t *rapid.T) {
 	}
 }
 
-// Recapture returns the same frame as Capture, wherever the cluster has moved since.
+// A recaptured frame is the same as a new one, wherever the cluster has moved since.
 // The term runs of its logs are the same as well.
 func TestRecaptureIsCapture(t *testing.T) { suite.CheckCostly(t, recaptureIsCapture) }
 
@@ -65,8 +65,8 @@ func recaptureIsCapture(t *rapid.T) {
 	var last *view.Frame
 	for range 2 {
 		run(t, func(c *core.Cluster, _ uint64) {
-			last = view.Recapture(last, c)
-			require.Equal(t, view.Capture(c), last)
+			last = view.RecaptureWithoutValues(last, c)
+			require.Equal(t, view.RecaptureWithoutValues(nil, c), last)
 			for _, n := range last.Nodes {
 				require.Equal(t, termsOf(n.Log.Entries), spelledOut(n.Log.TermRuns()))
 			}
@@ -189,7 +189,7 @@ func TestTwoFramesAfterOne(t *testing.T) {
 	require.Len(t, first.Nodes[0].Log.Entries, len(before.Nodes[0].Log.Entries)+1)
 }
 
-// A write to disk changes OnDisk of an entry. Recapture changes it in place instead of
+// A write to disk changes OnDisk of an entry. Recapturing changes it in place instead of
 // copying the log. The test is not parallel, because it counts all allocations of the
 // process.
 func TestRecaptureDoesNotCopyTheLog(t *testing.T) {
@@ -204,11 +204,11 @@ func TestRecaptureDoesNotCopyTheLog(t *testing.T) {
 		total := uint64(0)
 		for range requests {
 			event(core.Propose{Node: 1, Request: "set x 5"})
-			frame = view.Recapture(frame, c)
+			frame = view.RecaptureWithoutValues(frame, c)
 			event(core.Ready{Node: 1})
 			var before, after runtime.MemStats
 			runtime.ReadMemStats(&before)
-			frame = view.Recapture(frame, c)
+			frame = view.RecaptureWithoutValues(frame, c)
 			runtime.ReadMemStats(&after)
 			total += after.TotalAlloc - before.TotalAlloc
 		}
