@@ -27,6 +27,8 @@ func TestRandomFaultsKeepTheNetworkSettings(t *testing.T) {
 		"the level none":     func(x *pagetest.Tab) *pagetest.Tab { setFaults(x, "level", "calm"); return x },
 		"a command":          func(x *pagetest.Tab) *pagetest.Tab { require.NoError(t, x.Do("hostility calm")); return x },
 		"a reload":           (*pagetest.Tab).Reload,
+		"Stop the faults":    func(x *pagetest.Tab) *pagetest.Tab { x.Act(action.PlayQuiet); return x },
+		"Stop after reload":  func(x *pagetest.Tab) *pagetest.Tab { x = x.Reload(); x.Act(action.PlayQuiet); return x },
 	} {
 		x := pagetest.NewBrowser().Open(t, "", "", pagetest.WithoutMotion)
 		cluster := func() *core.Cluster { return x.Session.History().Cluster() }
@@ -38,7 +40,7 @@ func TestRandomFaultsKeepTheNetworkSettings(t *testing.T) {
 		setFaults(x, "latency-min", "80", "latency-max", "100", "loss", "1")
 		require.NoError(t, x.Do("link 1 2 latency-min-us=200000 latency-max-us=300000"))
 		chosen := cluster().UsualLink()
-		setFaults(x, "level", "rough", "for", "1")
+		setFaults(x, "level", "rough", "for", "2")
 		require.NoError(t, x.Do("run for 300ms"))
 		require.Equal(t, chosen.LatencyMax, cluster().UsualLink().LatencyMax, name)
 		require.Greater(t, cluster().UsualLink().Loss, chosen.Loss, name)
@@ -46,6 +48,7 @@ func TestRandomFaultsKeepTheNetworkSettings(t *testing.T) {
 
 		x = end(x)
 		require.NoError(t, x.Forward(1))
+		require.False(t, x.Session.HasRandomFaults(), name)
 		require.Equal(t, chosen, cluster().UsualLink(), name)
 		requireSlowLink()
 	}

@@ -9,6 +9,7 @@ import (
 	"glassraft/core/recovery"
 	"glassraft/core/say"
 	"glassraft/core/say/english"
+	"glassraft/core/script"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/notice"
 )
@@ -186,14 +187,25 @@ func (m *Model) playQuiet(name string) error {
 		healing = recovery.Majority
 	}
 	m.session.Pause()
+	settings, err := m.endRandomFaults()
+	if err != nil {
+		return err
+	}
 	h := m.session.History()
 	first := h.Depth(h.At()) + 1
 	return h.Try(func() error {
 		v, err := recovery.Heal(h, m.checker(), healing)
-		if err == nil {
-			err = m.session.Seek(h.At())
-		}
 		if err != nil {
+			return err
+		}
+		if settings != nil && !slices.Equal(settings, linkSettings(h.Cluster())) {
+			for _, e := range settings {
+				if _, err := h.Do(e); err != nil {
+					return err
+				}
+			}
+		}
+		if err := m.session.Seek(h.At()); err != nil {
 			return err
 		}
 		beginning := notice.NewButton("Go to its beginning", action.GoToEvent, fmt.Sprint(first))
@@ -207,4 +219,29 @@ func (m *Model) playQuiet(name string) error {
 		}
 		return nil
 	})
+}
+
+// endRandomFaults ends the random faults, and returns the user's network settings, which must outlast them. Without
+// random faults it returns nil, because a slow or lossy network is then one of the faults that the user wants to stop.
+func (m *Model) endRandomFaults() ([]core.SetLink, error) {
+	c := m.session.History().Cluster()
+	if m.session.HasRandomFaults() {
+		_, err := m.session.Command(script.SetWeather{CompactAfter: m.session.Weather().CompactAfter})
+		return linkSettings(c), err
+	}
+	if c.UsualLink() != c.ChosenLink() { // A reload has ended the faults, but the network still has their settings.
+		return linkSettings(c), nil
+	}
+	return nil, nil
+}
+
+// linkSettings returns the events that give the network the settings that the user has chosen.
+func linkSettings(c *core.Cluster) []core.SetLink {
+	events := []core.SetLink{{Link: c.ChosenLink()}}
+	for _, id := range c.LinksApart() {
+		if link, _, _ := c.Link(id); link != c.UsualLink() { // Both nodes exist.
+			events = append(events, core.SetLink{From: id.From, To: id.To, Link: link})
+		}
+	}
+	return events
 }
