@@ -47,7 +47,7 @@ const findDetails = `
 CONDITION has the same syntax as in the script commands "expect" and "run until". For the reference, run
 "glassraft play -language conditions". find prints the run as a script that ends by checking the condition. You can play it
 with glassraft play or in the web app. If you give several conditions, find looks for a separate run for each.
-If a condition asks for any safety violation, as "not safe" does, and there is none, a run with a panic counts as found.
+A search for any safety violation, such as "not safe", also reports a panic if it finds no violation.
 
 With -challenge, find takes no condition. It tries every sequence of the challenge's moves and prints a shortest solution.
 If it finds none, it says how far it got and whether the search was exhaustive.
