@@ -14,10 +14,19 @@ func Example() {
 		response, _ := machine.Apply(uint64(i+1), []byte(request))
 		fmt.Println(response)
 	}
+
+	// A snapshot lets another replica continue from here, without those entries.
+	snapshot, _ := machine.Snapshot()
+	var replica fsm.StateMachine = fsm.NewKV()
+	if err := replica.Restore(snapshot); err != nil {
+		panic(err)
+	}
+	fmt.Println("the replica is at index", replica.LastApplied())
 	// Output:
 	// ok
 	// ok
 	// 50
+	// the replica is at index 3
 }
 
 func ExampleKV() {
@@ -83,4 +92,10 @@ func ExampleSessions_Once() {
 	// ok: 1
 	// ok: 1
 	// 1
+}
+
+// String quotes and escapes a key or a value where that is needed.
+func ExampleCommand_String() {
+	fmt.Println(fsm.Command{Verb: fsm.Set, Key: "greeting", Value: "good\tday"}.String())
+	// Output: set greeting "good\tday"
 }

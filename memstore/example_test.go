@@ -36,6 +36,27 @@ func Example() {
 	// S2 restarts with the voters (1 2 3 4)
 }
 
+// SharedEntries reads the log without copying it. Don't write into the slice that it returns.
+func ExampleStore_SharedEntries() {
+	disk, err := bootstrap([]uint64{1}, nil)
+	check(err)
+	c := cluster{}
+	c.start(1, disk)
+	check(c[1].Campaign())
+	c.settle()
+	check(c[1].Propose([]byte("hello")))
+	c.settle()
+
+	entries, err := disk.SharedEntries(2, 4, 1<<20)
+	check(err)
+	for _, entry := range entries {
+		fmt.Printf("%d %q\n", entry.GetIndex(), entry.GetData())
+	}
+	// Output:
+	// 2 ""
+	// 3 "hello"
+}
+
 // bootstrap returns the disk of one of a cluster's initial members.
 func bootstrap(voters []uint64, state []byte) (*memstore.Store, error) {
 	disk := memstore.New(nil)

@@ -68,3 +68,29 @@ func Example_stateMachine() {
 	// expect violated(Snapshot Restore) > 0
 	// expect not safe
 }
+
+// A search that finds nothing says little about the checks that were off, so report those too.
+func ExampleResult_Gaps() {
+	world := find.Usual()
+	world.Machine = func() fsm.StateMachine { return &counter{} }
+	world.Config.Options.PreVote = true
+	condition, err := script.ParseCondition("term > 1000")
+	if err != nil {
+		panic(err)
+	}
+	search := find.Search{World: world, Goals: []find.Goal{find.When(condition)}, Runs: 2}
+	result, err := search.Run(context.Background(), find.Result{})
+	if err != nil {
+		panic(err)
+	}
+	printGaps(result.Gaps())
+	// Output:
+	// in 2 runs, Linearizability and Exactly Once for retried requests were not checked: the state machine is not the key-value store
+	// in 2 runs, the checks of the state machine ended early, because something had gone wrong
+}
+
+func printGaps(gaps []find.Gap) {
+	for _, gap := range gaps {
+		fmt.Printf("in %d runs, %s\n", gap.Runs, gap.Reason)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"glassraft/core"
+	"glassraft/core/challenge"
 	"glassraft/core/find"
 	"glassraft/core/script"
 )
@@ -40,4 +41,24 @@ func ExampleSmall_Explore() {
 	// deliver-msgs 1 type=MsgVoteResp
 	// deliver-msgs 2
 	// expect leaders = 2
+}
+
+// Solve finds a shortest solution to a challenge.
+func ExampleSolve() {
+	c, err := challenge.Parse(`glassraft 1
+challenge Make S1 the leader.
+add-nodes 3 voters=(1,2,3)
+allow once campaign 1
+allow deliver any
+reach S1 leads | leader = S1
+`)
+	if err != nil {
+		panic(err)
+	}
+	search, err := find.Solve(context.Background(), c, find.ChallengeBounds{Moves: 5}, nil)
+	if err != nil {
+		panic(err)
+	}
+	fmt.Printf("%q\n", search.Solution)
+	// Output: ["campaign 1" "deliver 1>2" "deliver 2>1"]
 }

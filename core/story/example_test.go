@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/schedule"
 	"glassraft/core/story"
 )
@@ -40,3 +41,24 @@ func Example() {
 	// S2 crashed: it was the leader of term 1
 	// S1 won term 2: it timed out, because S2 was down
 }
+
+// A history keeps its own story. A program that knows who issued the events can say so.
+func ExampleItem() {
+	h, err := history.New(core.Defaults(), nil)
+	if err != nil {
+		panic(err)
+	}
+	for _, e := range []core.Event{core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}}, core.Cut{From: 1, To: 2}} {
+		if _, err := h.Do(e); err != nil {
+			panic(err)
+		}
+	}
+	told := h.Story(h.At())
+	fmt.Print(told.String())
+	fmt.Println("You", latest(told).Deed)
+	// Output:
+	// 0 ms  The link from S1 to S2 was cut  the other direction isn’t cut
+	// You cut the link from S1 to S2
+}
+
+func latest(s story.Story) story.Item { return s.Item(s.Len() - 1) }
