@@ -15,11 +15,12 @@ import (
 )
 
 // These folders hold searches that releases 2 to 4 (the commits ee4381f, 73d6d2e9 and 02a8bb3d) saved. Every later release
-// must merge and resume them.
+// must merge and resume them. Release 16 is version 1.6.
 const (
-	release2 = "testdata/release2/"
-	release3 = "testdata/release3/"
-	release4 = "testdata/release4/"
+	release2  = "testdata/release2/"
+	release3  = "testdata/release3/"
+	release4  = "testdata/release4/"
+	release16 = "testdata/release16/"
 )
 
 // shardOfRelease returns the arguments of the search that saved shard-0, shard-1 and interrupted in each folder.
@@ -165,4 +166,19 @@ func TestAFindThatTheCheckNoLongerConfirmsKeepsItsScript(t *testing.T) {
 	played, err := script.Run(parsed)
 	require.NoError(t, err)
 	require.Contains(t, played.Text, "there is still no leader")
+}
+
+// The found run has "panic": true, because it violates no safety property.
+func TestAPanicThatRelease16FoundIsMergedAndResumed(t *testing.T) {
+	t.Parallel()
+	want, err := os.ReadFile(release16 + "panic.txt")
+	require.NoError(t, err)
+	file, _ := resumed(t, release16+"panic.ndjson", []string{"-runs", "4", "-events", "30", "-from", release16 + "from.txt", "not safe"})
+	for _, saved := range []string{release16 + "panic.ndjson", file} {
+		status, out, errs := found(t, "-merge", saved)
+		require.Equal(t, cli.StatusFailed, status, errs)
+		require.Contains(t, errs, "not safe: no violation was found, but a node panics")
+		require.Equal(t, string(want), out)
+		requirePanicScript(t, out)
+	}
 }
