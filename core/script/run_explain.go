@@ -26,14 +26,13 @@ func (r *Runner) Explain() {
 const explainedBytesMax = scriptOutputBytesMax
 
 // prepareExplanation captures the cluster before an event, and returns a function that explains the
-// event once it is done.
+// event once it is done. The two frames share nothing, so that each can be updated in place.
 func (r *Runner) prepareExplanation() func(core.Event, core.Effects) {
 	if !r.printer.Explains() || r.explainedBytes > explainedBytesMax {
 		return func(core.Event, core.Effects) {}
 	}
-	before := view.CaptureAfter(r.frames.latest, r.cluster())
+	before := r.frames.recapture(r.cluster())
 	return func(e core.Event, effects core.Effects) {
-		r.frames.latest = view.CaptureAfter(before, r.cluster())
 		if core.Silent(e, effects) && !r.singleEvent {
 			return
 		}
@@ -45,7 +44,8 @@ func (r *Runner) prepareExplanation() func(core.Event, core.Effects) {
 			r.omittedHeartbeats++
 			return
 		}
-		sentence := view.Explain(e, effects, before, r.frames.latest).Sentence
+		after := r.framesAfter.recapture(r.cluster())
+		sentence := view.Explain(e, effects, before, after).Sentence
 		if isHeartbeat && r.heartbeatSentences[sentence] {
 			r.omittedHeartbeats++
 			return
@@ -54,7 +54,7 @@ func (r *Runner) prepareExplanation() func(core.Event, core.Effects) {
 			r.heartbeatSentences[sentence] = true
 		}
 		if r.printer.Brief { // nothing else in a run's output shows the time of an event
-			sentence = fmt.Sprintf("%v: %s", r.frames.latest.Now, sentence)
+			sentence = fmt.Sprintf("%v: %s", after.Now, sentence)
 		}
 		r.explainedBytes += len(sentence)
 		if r.explainedBytes > explainedBytesMax {

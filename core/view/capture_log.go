@@ -187,12 +187,3 @@ func isOnDisk(disk *memstore.Store, id core.LogID) bool {
 	}
 	return core.Term(term) == id.Term
 }
-
-// sharedPrefixLength returns the length of the prefix that two logs share in memory, without
-// comparing entries. It returns 0 if the logs have different arrays.
-func sharedPrefixLength(a, b *Log) int {
-	if a.Compacted != b.Compacted || len(a.Entries) == 0 || len(b.Entries) == 0 || &a.Entries[0] != &b.Entries[0] {
-		return 0
-	}
-	return min(len(a.Entries), len(b.Entries))
-}

@@ -86,7 +86,7 @@ func (c clientExplainer) explainAttempt() string {
 		text = say.Sentences(text, describeHandling(asked))
 	}
 	isRetriedWrite := sent.Attempt > 1 && !sent.Read && c.now.Handle != ""
-	if isRetriedWrite && n.kvVersion != nil { // only the key-value machine has sessions
+	if isRetriedWrite && n.hasKV { // only the key-value machine has sessions
 		text = say.Sentences(text, say.Text("The request has the same sequence number as before, so it takes effect at most once."))
 	}
 	return text

@@ -42,12 +42,14 @@ func sentencesOfRandomRun(t *rapid.T, breaks core.Breaks) {
 	}
 	s := newStage(t, config)
 	s.lines("add-nodes 3 voters=(1,2,3)", "add-nodes 1", "campaign 1", "add-clients 1 timeout-us=50000 attempts=2")
+	var bareBefore, bareAfter *view.Frame // as play -why captures them
 	for range 120 {
 		e, ok := schedule.Next(s.C)
 		if !ok || rapid.IntRange(0, 2).Draw(t, "rough") == 0 {
 			e = disturbance(t, s.C)
 		}
 		before := s.frame()
+		bareBefore = view.RecaptureWithoutValues(bareBefore, s.C)
 		effects, err := s.C.Do(e)
 		if err != nil {
 			continue
@@ -55,6 +57,8 @@ func sentencesOfRandomRun(t *rapid.T, breaks core.Breaks) {
 		after := s.frame()
 		x := view.Explain(e, effects, before, after)
 		requireSentence(t, x.Sentence)
+		bareAfter = view.RecaptureWithoutValues(bareAfter, s.C)
+		require.Equal(t, x.Sentence, view.Explain(e, effects, bareBefore, bareAfter).Sentence, "a sentence needs no values")
 		requireDisk(t, s.C, after)
 		if len(effects) == 0 {
 			require.Empty(t, x.Raft)

@@ -200,7 +200,7 @@ func (l Log) firstConfChangeAfter(i core.Index) (Entry, bool) {
 // addedEntries compares two versions of a log, and returns the entries that only the later version has.
 func addedEntries(was, now *Log) []Entry {
 	var added []Entry
-	for _, e := range now.Entries[sharedPrefixLength(was, now):] {
+	for _, e := range now.Entries[commonPrefixLength(was, now):] {
 		if old, ok := was.At(e.ID.Index); !ok || old.ID != e.ID {
 			added = append(added, e)
 		}
@@ -211,7 +211,7 @@ func addedEntries(was, now *Log) []Entry {
 // countDeleted counts the entries that a log has lost since an earlier state, other than by compaction.
 func countDeleted(was, now *Log) int {
 	deleted := 0
-	for _, e := range was.Entries[sharedPrefixLength(was, now):] {
+	for _, e := range was.Entries[commonPrefixLength(was, now):] {
 		kept, ok := now.At(e.ID.Index)
 		if e.ID.Index > now.Compacted.Index && (!ok || kept.ID != e.ID) {
 			deleted++

@@ -45,6 +45,24 @@ func extendTermRuns(known []TermRun, unchanged int, entries []Entry) []TermRun {
 	return slices.Clip(runs)
 }
 
+// commonPrefixLength returns the number of leading entries that have the same IDs in both logs.
+func commonPrefixLength(a, b *Log) int {
+	if a.Compacted != b.Compacted {
+		return 0
+	}
+	length := 0
+	runsA, runsB := a.TermRuns(), b.TermRuns()
+	for i := range min(len(runsA), len(runsB)) {
+		if runsA[i].Term == runsB[i].Term {
+			length += min(runsA[i].Count, runsB[i].Count)
+		}
+		if runsA[i] != runsB[i] {
+			break
+		}
+	}
+	return length
+}
+
 func countEntries(runs []TermRun) int {
 	count := 0
 	for _, run := range runs {

@@ -90,25 +90,24 @@ func (p playCommand) printSource(ctx context.Context, name string, h *history.Hi
 		return cli.UsageError("-source: %s: %v", name, err)
 	}
 	request := terminal.Request{Run: script.Save(h), Small: p.source.small, Lines: p.source.lines}
-	var frame *view.Frame
+	var before, after *view.Frame
 	for _, number := range numbers {
 		if ctx.Err() != nil {
 			return fmt.Errorf("%s: %w", name, cli.ErrInterrupted)
 		}
 		id := line[number-1]
-		if frame == nil || h.At() != h.Parent(id) {
+		if h.At() != h.Parent(id) {
 			if err := h.Seek(h.Parent(id)); err != nil {
 				return err
 			}
-			frame = view.Capture(h.Cluster())
 		}
+		before = view.RecaptureWithoutValues(before, h.Cluster())
 		effects, err := h.Do(h.Event(id))
 		if err != nil {
 			return err
 		}
-		before := frame
-		frame = view.CaptureAfter(before, h.Cluster())
-		sentence := view.Explain(h.Event(id), effects, before, frame).Sentence
+		after = view.RecaptureWithoutValues(after, h.Cluster())
+		sentence := view.Explain(h.Event(id), effects, before, after).Sentence
 		if p.source.text == listEvents {
 			if _, err := fmt.Fprintf(p.stdout, "%5d  %s\n", number, sentence); err != nil {
 				return err
