@@ -82,6 +82,33 @@ var measurements = []measurement{
 			);
 		}
 		return lines.join("\n") + ", with " + megabytes().toFixed(0) + " MB of memory";`},
+	{name: "Next with many keys", skipInComparison: true, script: `
+		const lines = [];
+		for (const keys of [400, 4000]) {
+			const writes = Array.from({ length: keys }, (_, i) => "propose 1 set k" + i + " " + i + "\nstabilize\n");
+			glassraft.load("glassraft 1\nlog-level none\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n" + writes.join(""));
+			stepBy("stops");
+			for (const tab of ["story", "why"]) {
+				openTab(tab);
+				await sleep(1000);
+				const work = [],
+					times = [];
+				const next = () => {
+					const began = performance.now();
+					key("ArrowRight");
+					work.push(performance.now() - began);
+				};
+				for (let i = 0; i < 100; i++) {
+					if (i % 10 === 0) await painted(() => glassraft.do("propose 1 set " + tab + i + " 1"));
+					times.push(await painted(next));
+				}
+				const name = keys + " keys, " + tab + " tab, ";
+				lines.push(describeTimes(name + "input to picture", times), describeTimes(name + "the key's handler", work));
+			}
+		}
+		const floor = [];
+		for (let i = 0; i < 30; i++) floor.push(await painted(() => {}));
+		return [...lines, describeTimes("the floor, without any input", floor)].join("\n");`},
 	{name: "Save figure in a busy run", skipInComparison: true, script: saveFigureJS, setup: `
 		glassraft.load(busy(5) + "add-clients 1 operations=0\n");`},
 	{name: "Save figure in an idle run", skipInComparison: true, script: saveFigureJS, setup: `

@@ -98,6 +98,13 @@ const setSpeed = async (to) => {
 };
 // stepBy sets the switch beside Next. Builds without it step by events.
 const stepBy = (unit) => document.querySelector('[data-testid="by-' + unit + '"]')?.click();
+// openTab opens a tab of the panel, which has either a button or an option in the list of more panels.
+const openTab = (name) => {
+	const control = document.querySelector('[data-testid="tab.' + name + '"]');
+	if (control.tagName !== "OPTION") return control.click();
+	control.selected = true;
+	control.dispatchEvent(new Event("change", { bubbles: true }));
+};
 const scrubTo = (scrub, event) => {
 	scrub.value = String(event);
 	scrub.dispatchEvent(new Event("input", { bubbles: true }));
