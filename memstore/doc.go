@@ -58,12 +58,12 @@
 //   - An index out of range, a gap in the log or a malformed entry returns an error instead of a panic, and changes
 //     nothing. The error is, or wraps, a sentinel of this package or of raft.
 //   - The store copies the slices and messages that it takes and returns, with two exceptions. Entries are passed as
-//     pointers, so they must not change once appended. And SharedEntries returns a part of the log itself.
+//     pointers, so they must not change once appended. And SharedEntries may return a part of the log itself.
 //   - Every method is safe for concurrent use.
 //
 // The store doesn't catch violations of Raft's rules, such as a snapshot of entries that aren't committed. Nor is
 // it a database. Nothing is written to a file, and a write counts as durable as soon as the method returns. To lose a
 // write in a crash, package core never makes the call.
 //
-// Read types.go for the types, then store.go for the state, log.go for the entries, purge.go and snapshot.go.
+// Read types.go for the types, then store.go for the state, log.go and pages.go for the entries, purge.go and snapshot.go.
 package memstore

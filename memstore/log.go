@@ -3,7 +3,6 @@ package memstore
 import (
 	"fmt"
 	"math"
-	"slices"
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
@@ -65,57 +64,57 @@ func (s *Store) Term(index uint64) (uint64, error) {
 func (s *Store) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	wanted, err := s.entryRange(lo, hi, maxSizeBytes)
+	start, end, err := s.entryRange(lo, hi, maxSizeBytes)
 	if err != nil {
 		return nil, err
 	}
-	return append(make([]*raftpb.Entry, 0, len(wanted)), wanted...), nil
+	return s.entries.copyOf(start, end), nil
 }
 
-// SharedEntries is like Entries, but does not copy the slice. The caller may
+// SharedEntries is like Entries, but usually does not copy a short slice. The caller may
 // append to it, but must not write into it. The store never changes it either.
 func (s *Store) SharedEntries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	wanted, err := s.entryRange(lo, hi, maxSizeBytes)
+	start, end, err := s.entryRange(lo, hi, maxSizeBytes)
 	if err != nil {
 		return nil, err
 	}
-	s.shared = max(s.shared, int(lo-uint64(s.purged.Index)-1)+len(wanted))
-	return slices.Clip(wanted), nil
+	return s.entries.share(start, end), nil
 }
 
-// entryRange returns the part of the log that Entries describes. The caller holds
-// the lock.
-func (s *Store) entryRange(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
+// entryRange returns the positions in s.entries of the part of the log that Entries
+// describes. The caller holds the lock.
+func (s *Store) entryRange(lo, hi, maxSizeBytes uint64) (start, end int, err error) {
 	switch {
 	case Index(lo) <= s.purged.Index:
-		return nil, raft.ErrCompacted
-	case len(s.entries) == 0 || hi > uint64(s.lastIndex())+1:
-		return nil, raft.ErrUnavailable
+		return 0, 0, raft.ErrCompacted
+	case s.entries.len() == 0 || hi > uint64(s.lastIndex())+1:
+		return 0, 0, raft.ErrUnavailable
 	case lo > hi:
-		return nil, fmt.Errorf("memstore: entries [%d,%d): %w: the first index must not exceed the second", lo, hi, ErrInverted)
+		return 0, 0, fmt.Errorf("memstore: entries [%d,%d): %w: the first index must not exceed the second", lo, hi, ErrInverted)
 	}
 	offset := uint64(s.purged.Index) + 1
-	return limitBySize(s.entries[lo-offset:hi-offset], maxSizeBytes), nil
+	start, end = int(lo-offset), int(hi-offset)
+	return start, s.limitBySize(start, end, maxSizeBytes), nil
 }
 
-// limitBySize returns the longest prefix of entries that fits into
-// maxSizeBytes when encoded, but at least one entry if there are any.
-func limitBySize(entries []*raftpb.Entry, maxSizeBytes uint64) []*raftpb.Entry {
+// limitBySize returns the end of the longest prefix of the positions [start, end) that fits into
+// maxSizeBytes when encoded. The prefix has at least one entry if there are any.
+func (s *Store) limitBySize(start, end int, maxSizeBytes uint64) int {
 	// Measuring entries is slow, so skip it if it can't change the result.
 	// math.MaxUint64 is how raft asks for "no limit".
-	if len(entries) == 1 || maxSizeBytes == math.MaxUint64 {
-		return entries
+	if end-start == 1 || maxSizeBytes == math.MaxUint64 {
+		return end
 	}
 	var sizeBytes uint64
-	for i, entry := range entries {
-		sizeBytes += uint64(proto.Size(entry))
-		if sizeBytes > maxSizeBytes && i > 0 {
-			return entries[:i]
+	for i := start; i < end; i++ {
+		sizeBytes += uint64(proto.Size(s.entries.at(i)))
+		if sizeBytes > maxSizeBytes && i > start {
+			return i
 		}
 	}
-	return entries
+	return end
 }
 
 // Append writes entries with consecutive indexes. They replace all entries from
@@ -148,11 +147,10 @@ func (s *Store) Append(entries []*raftpb.Entry) error {
 		return fmt.Errorf("memstore: append at %d: %w: last index is %d", first, ErrGap, s.lastIndex())
 	}
 	s.truncateFrom(first)
-	if len(s.entries)+len(entries) > cap(s.entries) {
-		// append will reallocate. A clone may append other entries after the shared ones, so start a new lineage.
-		s.lineage = new(Lineage)
+	if s.borrowsLineage { // The original may append other entries.
+		s.lineage, s.borrowsLineage = new(Lineage), false
 	}
-	s.entries = append(s.entries, entries...)
+	s.entries.append(entries)
 	s.endIndex.Store(uint64(last)) // purgedIndex is unchanged, so there is no need for publishBounds
 	return nil
 }
@@ -192,21 +190,10 @@ func (s *Store) TruncateFrom(index Index) error {
 // truncateFrom drops the entry at index and all later ones. The index must not have been purged.
 func (s *Store) truncateFrom(index Index) {
 	keep := uint64(index - s.purged.Index - 1)
-	if keep >= uint64(len(s.entries)) {
-		return
+	if keep < uint64(s.entries.len()) {
+		s.entries.truncate(int(keep))
+		s.lineage = new(Lineage)
 	}
-	s.lineage = new(Lineage)
-	if keep < uint64(s.shared) {
-		// A clone or a caller of SharedEntries may still read the entries dropped here.
-		// Without spare capacity, the next append allocates a new array instead of
-		// overwriting them.
-		s.shared = int(keep)
-		s.entries = s.entries[:keep:keep]
-		return
-	}
-	// Clear the elements, so that the array doesn't keep the dropped entries alive.
-	clear(s.entries[keep:])
-	s.entries = s.entries[:keep]
 }
 
 // publishBounds updates the atomic copies of the log's bounds, and must be called after a
@@ -217,12 +204,12 @@ func (s *Store) publishBounds() {
 	s.purgedIndex.Store(uint64(s.purged.Index))
 }
 
-func (s *Store) lastIndex() Index { return s.purged.Index + Index(len(s.entries)) }
+func (s *Store) lastIndex() Index { return s.purged.Index + Index(s.entries.len()) }
 
 // term returns the term at an index, which must be that of the last purged entry or of an entry in the log.
 func (s *Store) term(index Index) Term {
 	if index == s.purged.Index {
 		return s.purged.Term
 	}
-	return Term(s.entries[index-s.purged.Index-1].GetTerm())
+	return Term(s.entries.at(int(index - s.purged.Index - 1)).GetTerm())
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"go.etcd.io/raft/v3"
-	"go.etcd.io/raft/v3/raftpb"
 )
 
 // Compact drops the entry at index and all earlier ones (Raft paper §7). The
@@ -63,11 +62,11 @@ func (s *Store) PurgeTo(id LogID) error {
 // purge drops the entry id and all earlier ones. The caller must hold the lock, and id must
 // not be before the last purged entry.
 func (s *Store) purge(id LogID) {
-	dropped := min(uint64(id.Index-s.purged.Index), uint64(len(s.entries)))
-	// Copy the rest to a new array: a slice of the old one would keep all of it
-	// alive, and so would slices.Clone of an empty rest.
-	s.entries = append([]*raftpb.Entry(nil), s.entries[dropped:]...)
-	s.shared = 0
+	dropped := min(uint64(id.Index-s.purged.Index), uint64(s.entries.len()))
+	// Copy the rest to new pages: the old ones would keep dropped entries alive.
+	rest := s.entries.copyOf(int(dropped), s.entries.len())
+	s.entries = pagedLog{}
+	s.entries.append(rest)
 	s.lineage = new(Lineage)
 	s.purged = id
 	s.publishBounds()

@@ -95,7 +95,7 @@ func (s *Store) ApplySnapshot(snapshot *raftpb.Snapshot) error {
 		return raft.ErrSnapOutOfDate
 	}
 	s.snapshot = snapshot
-	s.entries, s.shared = nil, 0
+	s.entries = pagedLog{}
 	s.lineage = new(Lineage)
 	s.purged = LogID{Term: Term(metadata.GetTerm()), Index: Index(metadata.GetIndex())}
 	s.publishBounds()

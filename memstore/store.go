@@ -2,7 +2,6 @@ package memstore
 
 import (
 	"errors"
-	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -46,15 +45,13 @@ type Store struct {
 	// purged is the last purged entry, or zero.
 	purged LogID
 	// entries is the log after purged.
-	// Invariant: entries[i].Index == purged.Index + 1 + i
-	entries []*raftpb.Entry
-	// shared is the number of leading entries that a clone or a caller of SharedEntries may
-	// also read. This store must not overwrite them. The rest of the array belongs to this
-	// store alone. Invariant: shared <= len(entries)
-	shared int
+	// Invariant: entries.at(i).Index == purged.Index + 1 + i
+	entries pagedLog
 	// lineage changes whenever an entry is dropped or replaced; see Lineage. It
 	// is never nil.
 	lineage *Lineage
+	// borrowsLineage is true for a clone until its first append.
+	borrowsLineage bool
 
 	// These duplicate purged.Index and lastIndex() for FirstIndex and LastIndex. Raft calls
 	// those several times for each message, so they don't take the lock.
@@ -85,21 +82,18 @@ func New(confState *raftpb.ConfState) *Store {
 }
 
 // Clone returns an independent copy of the disk. It takes the same time for any
-// length of the log, because both disks share the log's array. Only the
-// original may append to that array; a clone that appends gets a new one, and
-// so does either disk when it appends after dropping shared entries. So a clone
-// keeps alive the entries that its original drops.
+// length of the log, because both disks share the log's pages. So a clone keeps
+// alive the entries that its original drops, and may keep up to a page of later ones.
 func (s *Store) Clone() *Store {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.shared = len(s.entries)
 	clone := &Store{
-		hardState: s.hardState,
-		snapshot:  s.snapshot,
-		purged:    s.purged,
-		entries:   slices.Clip(s.entries),
-		shared:    s.shared,
-		lineage:   s.lineage,
+		hardState:      s.hardState,
+		snapshot:       s.snapshot,
+		purged:         s.purged,
+		entries:        s.entries.clone(),
+		lineage:        s.lineage,
+		borrowsLineage: true,
 	}
 	clone.publishBounds()
 	return clone
