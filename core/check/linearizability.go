@@ -55,26 +55,28 @@ func (h *callHistory) checkAll(stepsMax int) Verdict {
 // if the search has tried all orders, or else an ErrUndecided.
 func explainFailure(operations []keyOperation, decided bool, stepsMax int) keyVerdict {
 	if !decided {
-		return keyVerdict{undecided: undecidedError(operations, stepsMax), firstCall: operations[0].call}
+		return keyVerdict{undecided: undecidedError(operations[0].command.Key, countOperations(operations), stepsMax), firstCall: operations[0].call}
 	}
 	return keyVerdict{violation: new(firstViolation(operations, stepsMax)), firstCall: operations[0].call}
 }
 
 // undecidedError returns the ErrUndecided for one key.
-func undecidedError(operations []keyOperation, stepsMax int) error {
-	key := strconv.Quote(operations[0].command.Key)
-	detail := say.Fill("key {name}: {count} operations, {doubtful} of them in doubt, need more than {limit} steps", key, len(operations), countInDoubt(operations), stepsMax)
+func undecidedError(key string, count operationCount, stepsMax int) error {
+	detail := say.Fill("key {name}: {count} operations, {doubtful} of them in doubt, need more than {limit} steps", strconv.Quote(key), count.all, count.inDoubt, stepsMax)
 	return say.Error("{name}: {value}", ErrUndecided, detail)
 }
 
-func countInDoubt(operations []keyOperation) int {
-	doubts := 0
+// operationCount is the number of operations in a search, and of those among them that have no answer.
+type operationCount struct{ all, inDoubt int }
+
+func countOperations(operations []keyOperation) operationCount {
+	count := operationCount{all: len(operations)}
 	for i := range operations {
 		if operations[i].outcome != core.Answered {
-			doubts++
+			count.inDoubt++
 		}
 	}
-	return doubts
+	return count
 }
 
 // firstViolation returns the violation for the first answer that no order explains. A binary search finds that answer,

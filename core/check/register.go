@@ -1,7 +1,6 @@
 package check
 
 import (
-	"hash/fnv"
 	"slices"
 	"sort"
 	"strings"
@@ -33,13 +32,9 @@ import (
 // The register also treats all unobserved values as equal. Otherwise, porcupine would try ten overlapping writes in
 // each of their 3,628,800 orders, although the order makes no difference.
 type register struct {
-	observed    []string // values that appear in an answer or that a cas expects, sorted
-	sawNotFound bool     // true if some answer is "not found"
-	sawDelete   bool     // true if a delete succeeded, which proves that the key existed
-	hasAppends  bool     // true if there are appends, whose results may depend on an earlier delete
-	sawTooLong  bool     // true if an append failed because the value was too long, so the lengths of values matter
-	lengthMax   int      // length of the longest value that all writes together could make
-	exact       bool     // track values exactly, even those that appear in no answer
+	evidence
+	observed []string // values that appear in an answer or that a cas expects, sorted
+	exact    bool     // track values exactly, even those that appear in no answer
 
 	initial registerValue // the value before the first operation
 	// order is the order of the operations if isLinearizable has found one. nil stands for endMarker.
@@ -48,6 +43,10 @@ type register struct {
 	appended strings.Builder // see concat
 
 	stepsLeft int
+	// These record what the search depended on, for newStall.
+	reach      int64           // the latest call time among the operations that it tried
+	unobserved map[string]bool // the values that it found to be unobserved; not recorded if nil
+
 	// wildcard is an operation that may have any answer except those in excluded. If the
 	// search finds an order, wildcardAnswer is the operation's answer in that order. wildcard
 	// is nil except in possibleAnswers.
@@ -56,21 +55,62 @@ type register struct {
 	wildcardAnswer core.Response
 }
 
+// evidence is what all operations on a key reveal together, apart from the observed values.
+type evidence struct {
+	sawNotFound bool // true if some answer is "not found"
+	sawDelete   bool // true if a delete succeeded, which proves that the key existed
+	hasAppends  bool // true if there are appends, whose results may depend on an earlier delete
+	sawTooLong  bool // true if an append failed because the value was too long, so the lengths of values matter
+	lengthMax   int  // length of the longest value that all writes together could make
+}
+
+// add records what an operation has revealed by a logical time, and appends the values that it observes to a list.
+func (e *evidence) add(a *keyOperation, until int64, observed []string) []string {
+	e.hasAppends = e.hasAppends || a.command.Verb == fsm.Append
+	e.lengthMax += len(a.command.Value)
+	if a.command.Verb == fsm.CAS { // the outcome of a cas reveals whether the key had the expected value
+		observed = append(observed, a.command.Old)
+	}
+	if !a.answeredBy(until) {
+		return observed
+	}
+	switch a.response.Status {
+	case fsm.StatusValue, fsm.StatusDiffers:
+		observed = append(observed, a.response.Value)
+	case fsm.StatusNotFound:
+		e.sawNotFound = true
+	case fsm.StatusError:
+		e.sawTooLong = e.sawTooLong || a.command.Verb == fsm.Append
+	case fsm.StatusOK:
+		e.sawDelete = e.sawDelete || a.command.Verb == fsm.Delete
+	}
+	return observed
+}
+
+func (e *evidence) mayBeTooLong() bool { return e.lengthMax > fsm.ValueBytesMax }
+
 // registerValue is the state of a register.
 type registerValue struct {
-	text    string
-	found   bool
-	unread  bool // true if an operation in doubt wrote the value, and nothing has read it since
-	pastEnd bool // true once endMarker has been applied
+	text     string
+	textHash uint64 // see extendHash
+	found    bool
+	unread   bool // true if an operation in doubt wrote the value, and nothing has read it since
+	pastEnd  bool // true once endMarker has been applied
 	// unobserved is true if no answer depends on the value (see register.isObserved). text is then empty.
 	unobserved bool
 	lastCall   int64 // call time of the previous operation, if it went from one unobserved value to another; see tryStep
 }
 
-func (v registerValue) hash() uint64 {
-	h := fnv.New64a()
-	_, _ = h.Write([]byte(v.text))
-	return h.Sum64() ^ uint64(v.lastCall)
+func (v registerValue) hash() uint64 { return v.textHash ^ uint64(v.lastCall) }
+
+// extendHash returns the hash of a text with a suffix, given the hash of the text alone. It is FNV-1a, except that the
+// hash of "" is 0.
+func extendHash(hash uint64, suffix string) uint64 {
+	const prime = 1099511628211
+	for i := range len(suffix) {
+		hash = (hash ^ uint64(suffix[i])) * prime
+	}
+	return hash
 }
 
 // endMarker is a pseudo-operation after the last answer. Operations in doubt that come after it have no effect.
@@ -83,29 +123,11 @@ func newRegister(keyOps []keyOperation, until int64, stepsMax int) *register {
 
 // newRegisterFrom is like newRegister for a key that has a value before the first of the operations.
 func newRegisterFrom(initial registerValue, keyOps []keyOperation, until int64, stepsMax int) *register {
-	r := &register{initial: initial, lengthMax: len(initial.text), stepsLeft: stepsMax}
+	r := &register{initial: initial, evidence: evidence{lengthMax: len(initial.text)}, stepsLeft: stepsMax}
 	for i := range keyOps {
-		a := &keyOps[i]
-		r.hasAppends = r.hasAppends || a.command.Verb == fsm.Append
-		r.lengthMax += len(a.command.Value)
-		if a.command.Verb == fsm.CAS { // the outcome of a cas reveals whether the key had the expected value
-			r.observed = append(r.observed, a.command.Old)
-		}
-		if !a.answeredBy(until) {
-			continue
-		}
-		switch a.response.Status {
-		case fsm.StatusValue, fsm.StatusDiffers:
-			r.observed = append(r.observed, a.response.Value)
-		case fsm.StatusNotFound:
-			r.sawNotFound = true
-		case fsm.StatusError:
-			r.sawTooLong = r.sawTooLong || a.command.Verb == fsm.Append
-		case fsm.StatusOK:
-			r.sawDelete = r.sawDelete || a.command.Verb == fsm.Delete
-		}
+		r.observed = r.add(&keyOps[i], until, r.observed)
 	}
-	r.sawTooLong = r.sawTooLong && r.lengthMax > fsm.ValueBytesMax // otherwise the error came from fsm.Sessions
+	r.sawTooLong = r.sawTooLong && r.mayBeTooLong() // otherwise the error came from fsm.Sessions
 	slices.Sort(r.observed)
 	return r
 }
@@ -118,12 +140,14 @@ func (a *keyOperation) answeredBy(until int64) bool {
 // isLinearizable reports whether the history up to a logical time is linearizable. decided is false if
 // the search ran out of steps.
 func (r *register) isLinearizable(keyOps []keyOperation, until int64) (ok, decided bool) {
+	operations := r.operations(keyOps, until)
+	clear(r.unobserved) // The search may never reach the writes whose values are in it so far.
 	ok = porcupine.CheckOperations(porcupine.Model{
 		Init: func() any { return searchState{value: r.initial} },
 		Step: r.step,
 		// Without a hash, porcupine's cache does a linear search through all states for the same set of operations.
 		Hash: func(state any) uint64 { return state.(searchState).value.hash() },
-	}, r.operations(keyOps, until))
+	}, operations)
 	return ok, ok || r.stepsLeft > 0
 }
 
@@ -179,13 +203,16 @@ func (r *register) step(state, input, output any) (bool, any) {
 	if r.stepsLeft == 0 {
 		return false, state
 	}
+	a, isOperation := input.(*keyOperation)
+	if isOperation {
+		r.reach = max(r.reach, a.call)
+	}
 	s := state.(searchState)
 	ok, next := r.tryStep(s.value, input, output)
 	if !ok {
 		return false, state
 	}
 	r.stepsLeft--
-	a, _ := input.(*keyOperation)
 	r.order = append(r.order[:s.done], a)
 	return true, searchState{next, s.done + 1}
 }
@@ -195,10 +222,13 @@ func (r *register) step(state, input, output any) (bool, any) {
 // the order of their calls.
 func (r *register) tryStep(v registerValue, input, output any) (bool, registerValue) {
 	ok, next := r.apply(v, input, output)
+	if !ok {
+		return false, v
+	}
 	next = r.normalise(next)
 	next.lastCall = 0
 	if a, isOperation := input.(*keyOperation); isOperation && v.unobserved && next.unobserved && !v.pastEnd {
-		ok = ok && a.call > v.lastCall
+		ok = a.call > v.lastCall
 		next.lastCall = a.call
 	}
 	return ok, next
@@ -206,7 +236,7 @@ func (r *register) tryStep(v registerValue, input, output any) (bool, registerVa
 
 // normalise drops the value's text if no answer depends on it, so that equivalent states compare as equal.
 func (r *register) normalise(v registerValue) registerValue {
-	keepsEveryText := r.exact || r.wildcard != nil || r.sawTooLong || r.lengthMax > fsm.ValueBytesMax
+	keepsEveryText := r.exact || r.wildcard != nil || r.sawTooLong || r.mayBeTooLong()
 	if !v.found || keepsEveryText || r.isObserved(v.text) {
 		return v
 	}
@@ -216,7 +246,11 @@ func (r *register) normalise(v registerValue) registerValue {
 // isObserved reports whether the text is a prefix of a value that appears in an answer or that a cas expects.
 func (r *register) isObserved(text string) bool {
 	at := sort.SearchStrings(r.observed, text)
-	return at < len(r.observed) && strings.HasPrefix(r.observed[at], text)
+	found := at < len(r.observed) && strings.HasPrefix(r.observed[at], text)
+	if !found && r.unobserved != nil {
+		r.unobserved[text] = true
+	}
+	return found
 }
 
 // apply applies an operation to a value, and reports whether the operation's recorded answer is
@@ -288,7 +322,7 @@ func (r *register) isUseful(before, after registerValue) bool {
 func (v registerValue) execute(c fsm.Command, appended *strings.Builder) (core.Response, registerValue) {
 	switch c.Verb {
 	case fsm.Set:
-		return core.Response{Status: fsm.StatusOK}, registerValue{text: c.Value, found: true, unread: v.unread}
+		return core.Response{Status: fsm.StatusOK}, registerValue{text: c.Value, textHash: extendHash(0, c.Value), found: true, unread: v.unread}
 	case fsm.Append:
 		if v.unobserved {
 			return core.Response{Status: fsm.StatusOK}, v
@@ -296,7 +330,8 @@ func (v registerValue) execute(c fsm.Command, appended *strings.Builder) (core.R
 		if len(v.text)+len(c.Value) > fsm.ValueBytesMax {
 			return core.Response{Status: fsm.StatusError}, v
 		}
-		return core.Response{Status: fsm.StatusOK}, registerValue{text: concat(appended, v.text, c.Value), found: true, unread: v.unread}
+		text := concat(appended, v.text, c.Value)
+		return core.Response{Status: fsm.StatusOK}, registerValue{text: text, textHash: extendHash(v.textHash, c.Value), found: true, unread: v.unread}
 	}
 	if !v.found {
 		return core.Response{Status: fsm.StatusNotFound}, v
@@ -308,7 +343,7 @@ func (v registerValue) execute(c fsm.Command, appended *strings.Builder) (core.R
 		if v.text != c.Old {
 			return core.Response{Status: fsm.StatusDiffers, Value: v.text}, v
 		}
-		return core.Response{Status: fsm.StatusOK}, registerValue{text: c.Value, found: true, unread: v.unread}
+		return core.Response{Status: fsm.StatusOK}, registerValue{text: c.Value, textHash: extendHash(0, c.Value), found: true, unread: v.unread}
 	}
 	return core.Response{Status: fsm.StatusValue, Value: v.text}, v
 }

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -33,40 +34,45 @@ func (w window) contains(at uint64) bool {
 	return found
 }
 
-// search looks for an order of the window's operations. If there is one, it also returns the window that remains.
-func (w window) search(h *callHistory) (rest window, ok, decided bool) {
+// search looks for an order of the window's operations. If there is one, it returns the window that remains. Otherwise
+// it returns the key's verdict, unless the window is partial.
+func (w window) search(h *callHistory) (rest window, found keyVerdict, ok bool) {
 	attempts := h.parseAll(w.recent)
 	requests := mergeRetries(withoutRefused(attempts))
 	operations := slices.DeleteFunc(slices.Clone(requests), keyOperation.isUnansweredRead)
 	r := newRegisterFrom(w.value, operations, h.clock, StepsAsked)
-	ok, decided = r.isLinearizable(operations, h.clock)
-	if ok {
-		rest = w.shrink(attempts, requests, r.order)
+	if !w.partial {
+		r.unobserved = map[string]bool{}
 	}
-	return rest, ok, decided
+	ok, decided := r.isLinearizable(operations, h.clock)
+	switch {
+	case ok:
+		rest = w.shrink(attempts, requests, r.order)
+	case !w.partial:
+		found = explainFailure(operations, decided, StepsAsked)
+		if !decided {
+			found.stall = newStall(r, attempts, operations, h.clock)
+		}
+	}
+	return rest, found, ok
 }
 
 // shrink returns the window without its old operations. It freezes the old operations that took effect, and assumes
 // that the old ones in doubt never will. attempts are all the operations in the window, requests are the same after
 // mergeRetries, and order is the order that the search found.
 func (w window) shrink(attempts, requests []keyOperation, order []*keyOperation) window {
-	keep := windowOperationsMin
-	for _, a := range attempts {
-		if a.outcome == core.Pending {
-			keep += 2 // with more concurrency, it takes longer for answers to reveal the order
-		}
-	}
-	if len(attempts) <= keep {
+	keepFrom, ok := firstKeptCall(attempts)
+	if !ok {
 		return w
 	}
-	keepFrom := attempts[len(attempts)-keep].call
+	var appended strings.Builder
 	rest, dropped := window{value: w.value, partial: true}, map[requestID]bool{}
 	for _, a := range order {
 		if a == nil || a.call >= keepFrom {
 			break
 		}
 		if a.outcome != core.Answered || a.response.Status != fsm.StatusError {
-			_, rest.value = rest.value.execute(a.command, new(strings.Builder))
+			_, rest.value = rest.value.execute(a.command, &appended)
 		}
 		dropped[a.requestID()] = true
 	}
@@ -82,6 +88,35 @@ func (w window) shrink(attempts, requests []keyOperation, order []*keyOperation)
 		}
 	}
 	return rest
+}
+
+// firstKeptCall returns the call time from which a window's operations stay unfrozen, or false if all of them do.
+func firstKeptCall(attempts []keyOperation) (int64, bool) {
+	if hasFinalOrder(attempts) {
+		return math.MaxInt64, true
+	}
+	keep := windowOperationsMin
+	for _, a := range attempts {
+		if a.outcome == core.Pending {
+			keep += 2 // with more concurrency, it takes longer for answers to reveal the order
+		}
+	}
+	if len(attempts) <= keep {
+		return 0, false
+	}
+	return attempts[len(attempts)-keep].call, true
+}
+
+// hasFinalOrder reports whether each operation was answered before the next was called, and none can be retried.
+func hasFinalOrder(attempts []keyOperation) bool {
+	var returned int64
+	for _, a := range attempts {
+		if a.outcome != core.Answered || a.call < returned || a.session != (sessionKey{}) {
+			return false
+		}
+		returned = a.returned
+	}
+	return true
 }
 
 // requestID is the same for all attempts of a request, which enter and leave a window together.
