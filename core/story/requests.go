@@ -137,11 +137,10 @@ func commandName(request string) string {
 	return writeName(request)
 }
 
-// clip makes a user's text fit into a line.
-func clip(text string) string {
-	const runesMax = 24
-	return oneLine(english.Clip(text, runesMax))
-}
+// clipRunesMax is the number of characters of a user's text that fit into a line.
+const clipRunesMax = 24
+
+func clip(text string) string { return oneLine(english.Clip(text, clipRunesMax)) }
 
 func oneLine(text string) string {
 	return strings.Map(func(r rune) rune {

@@ -74,7 +74,8 @@ func (p *Printer) printEffect(e core.Event, fx core.Effect) {
 		}
 	default:
 		shown := effectVisibilities[fx.Kind()]
-		if shown == alwaysShown || shown == shownUnlessInteraction && !p.Interaction {
+		isShown := shown == alwaysShown || shown == shownUnlessInteraction && !p.Interaction
+		if isShown && !p.Quiet { // Formatting an answer with a long value is expensive.
 			p.Printf("%s\n", fx.AppendTrace(nil))
 		}
 	}
