@@ -188,7 +188,7 @@ func TestCommandsOfTooManyEventsEnd(t *testing.T) {
 	suite.FullOnly(t, "does 200,000 events")
 	t.Parallel()
 	for _, row := range []struct{ name, text, want string }{
-		{"a long time", "add-nodes 5 voters=(1,2,3,4,5)\nrun for 100000s log-level=NONE", "too many events: 200000 (legal: up to 200000 in one command)"},
+		{"a long time", "add-nodes 5 voters=(1,2,3,4,5)\nrun for 100000s log-level=NONE", "too many events: the command was stopped after 200000 events (the limit is 200000); split it into several shorter runs"},
 		// Each of two followers considers the other the leader and forwards the proposal.
 		{"a proposal that goes to and fro", "config fresh-snapshots=true\n" + `add-nodes 3 voters=(1,2,3) index=5
 campaign 1
