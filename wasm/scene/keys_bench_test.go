@@ -1,13 +1,15 @@
+//go:build unix
+
 package scene_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
@@ -16,8 +18,8 @@ import (
 	"glassraft/wasm/vdom"
 )
 
-// BenchmarkNextWithManyKeys compares a press of Next, with its picture and patch, in stores of 400 and 4,000 keys. The
-// steps are those of further writes.
+// BenchmarkNextWithManyKeys compares a write and ten presses of Next, with their pictures and patches, in stores of 400
+// and 4,000 keys. Each iteration adds to the run, so use a fixed count such as -benchtime 30x.
 func BenchmarkNextWithManyKeys(b *testing.B) {
 	for _, row := range []struct {
 		name, tab, request string
@@ -29,22 +31,14 @@ func BenchmarkNextWithManyKeys(b *testing.B) {
 		{"inspector, new keys", panels.TabInspector, "set new%d 1", false},
 	} {
 		b.Run(row.name, func(b *testing.B) {
-			var total [2]time.Duration
-			steps := 0
-			for b.Loop() {
-				for i, keys := range []int{400, 4000} {
-					m := withKeys(b, keys)
-					m.Session.ByEvents = row.byEvents
-					pagetest.Click(b, m, action.SelectNode, "1")
-					m.Panels.Open(row.tab)
-					total[i] += timeSteps(b, m, row.request)
-				}
-				steps += writesTimed * stepsPerWrite
+			steps := func(keys int) func() {
+				m := withKeys(b, keys)
+				m.Session.ByEvents = row.byEvents
+				pagetest.Click(b, m, action.SelectNode, "1")
+				m.Panels.Open(row.tab)
+				return stepper(b, m, row.request)
 			}
-			b.ReportMetric(0, "ns/op")
-			b.ReportMetric(total[0].Seconds()*1000/float64(steps), "ms/step-400")
-			b.ReportMetric(total[1].Seconds()*1000/float64(steps), "ms/step-4000")
-			b.ReportMetric(float64(total[1])/float64(total[0]), "times")
+			suite.ReportRatio(b, "10x/1x", steps(400), steps(4000))
 		})
 	}
 }
@@ -59,22 +53,21 @@ func withKeys(b *testing.B, keys int) *app.Model {
 	return pagetest.Scripted(b, text.String())
 }
 
-const writesTimed, stepsPerWrite = 30, 20
-
-// timeSteps proposes requests, and returns the time that the presses of Next after each of them take.
-func timeSteps(b *testing.B, m *app.Model, request string) (total time.Duration) {
+// stepper returns a function that proposes a request and presses Next ten times. From stop to stop, that is enough to
+// commit the request and to show that the cluster is idle. The first request, which checks the whole run, is already done.
+func stepper(b *testing.B, m *app.Model, request string) func() {
 	var painter scene.Painter
-	for i := range writesTimed {
-		require.NoError(b, m.Do("propose 1 "+fmt.Sprintf(request, i+1)))
-		drawn := painter.Draw(m)
-		began := time.Now()
-		for range stepsPerWrite {
+	drawn, requests := painter.Draw(m), 0
+	step := func() {
+		requests++
+		require.NoError(b, m.Do("propose 1 "+fmt.Sprintf(request, requests)))
+		for range 10 {
 			require.NoError(b, m.Update(app.Act{ID: action.Next}))
 			now := painter.Draw(m)
 			vdom.Patch(drawn, now)
 			drawn = now
 		}
-		total += time.Since(began)
 	}
-	return total
+	step()
+	return step
 }

@@ -16,7 +16,7 @@ import (
 var run = cli.Program{Subcommands: []cli.Subcommand{Subcommand}}.Run
 
 // printed runs a command line that must succeed, and returns its standard output.
-func printed(t *testing.T, args ...string) string {
+func printed(t testing.TB, args ...string) string {
 	t.Helper()
 	var out, errs strings.Builder
 	require.Equal(t, cli.StatusOK, run(t.Context(), args, &out, &errs), errs.String())
@@ -24,7 +24,7 @@ func printed(t *testing.T, args ...string) string {
 }
 
 // written writes a script to a temporary file and returns its name.
-func written(t *testing.T, text string) string {
+func written(t testing.TB, text string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "script.txt")
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
