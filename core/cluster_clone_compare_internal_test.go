@@ -131,6 +131,8 @@ func (w *walker) walk(path string, a, b reflect.Value) {
 			w.report(path, "shares its map")
 		}
 		return
+	case strings.HasSuffix(path, ".store.borrowsLineage"): // it says which of two disks is the copy
+		return
 	case immutable[a.Type()] != nil:
 		if !immutable[a.Type()](a, b) {
 			w.report(path, "%v became %v", a, b)
@@ -215,12 +217,12 @@ func (w *walker) walkSlice(path string, a, b reflect.Value) {
 		w.report(path, "%d elements (nil: %t) became %d (nil: %t)", a.Len(), a.IsNil(), b.Len(), b.IsNil())
 		return
 	}
-	// Disks share the array of their log on purpose. Clusters that deliver the same
+	// Disks share the pages of their log on purpose. Clusters that deliver the same
 	// message share the array of its entries, which is full, so appending to it allocates
 	// a new one. A node that becomes the leader sends parts of that array on.
 	mayBeDelivered := strings.HasSuffix(path, ".unstable.entries") || strings.HasSuffix(path, ".MsgApp.Entries")
 	isFull := a.Cap() == a.Len() && b.Cap() == b.Len()
-	known := strings.HasSuffix(path, ".store.entries") || mayBeDelivered && isFull
+	known := strings.Contains(path, ".store.entries.") || mayBeDelivered && isFull
 	if b.Cap() > 0 && a.Pointer() == b.Pointer() && !known {
 		w.report(path, "shares its array")
 	}
