@@ -121,3 +121,12 @@ func TestAStallEndsIfItsEvidenceChanges(t *testing.T) {
 		})
 	}
 }
+
+func TestAHopelessSearchIsNotRepeatedForAnOldValue(t *testing.T) {
+	t.Parallel()
+	s := newStalled(t)
+	s.answer(s.call("get x"), "a")
+	judge := s.judge.clone()
+	require.NotNil(t, s.stall().after(&s.history, judge.collectChanges(&s.history)["x"]))
+	s.requireVerdictOfASearch(t)
+}
