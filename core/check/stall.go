@@ -15,7 +15,8 @@ import (
 
 // stepsHopeless is the number of steps beyond which a search is not repeated merely because an old value has been
 // observed again. That happens all the time if values repeat. It takes away some of the register's pruning, so it
-// usually adds steps, and can save only the few in which two states of the search become equal.
+// usually adds steps, and can save only the few in which two states of the search become equal. The margin is a
+// heuristic: in principle, a key could stay undecided although a new search would just decide it.
 const stepsHopeless = StepsAsked * 5 / 4
 
 // stall describes a search of a key's whole history that ran out of steps. Clones of a Checker share its slices.

@@ -58,7 +58,7 @@ func Never(t T, w World, runs int, condition string) {
 		return
 	}
 	watched := watchedCondition{condition: c}
-	if err := cmp.Or(watched.checkPossible(), w.Validate(), w.checkProperties(w.Config, propertiesIn(c)), w.checkRequests(w.Config, w.Begin), w.checkMachine()); err != nil {
+	if err := cmp.Or(watched.checkPossible(), w.Validate(), w.checkProperties(w.Config, c.Properties()), w.checkRequests(w.Config, w.Begin), w.checkMachine()); err != nil {
 		t.Errorf("%v", err)
 		return
 	}

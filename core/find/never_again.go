@@ -192,7 +192,7 @@ func cutCondition(file *script.File) (c script.Condition, properties []check.Pro
 		if i == last {
 			c = expect.Condition
 		}
-		properties = append(properties, propertiesIn(expect.Condition)...)
+		properties = append(properties, expect.Condition.Properties()...)
 		file.Commands = file.Commands[:i]
 	}
 	file.Commands = slices.DeleteFunc(file.Commands, func(command script.Command) bool {

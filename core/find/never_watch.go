@@ -60,9 +60,6 @@ func (w *watchedCondition) checkTested() error {
 	return nil
 }
 
-// propertiesIn returns each property P that a condition names in violated(P).
-func propertiesIn(c script.Condition) []check.Property { return c.Properties() }
-
 // checkProperties returns an error if the world doesn't check one of the properties at all. The error names the field
 // that would turn the check on.
 func (w World) checkProperties(config core.Config, properties []check.Property) error {

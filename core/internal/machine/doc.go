@@ -15,5 +15,5 @@
 //
 // checker.go observes the run. twins.go does the experiments, and sampling.go spaces them out for a large state.
 // model.go judges the answers, and requests.go adds sessions and retries to the run's requests. suspects.go screens
-// sequences of requests quickly, without a cluster.
+// sequences of requests quickly, without a cluster. finding.go reports a fault.
 package machine

@@ -17,8 +17,8 @@ import (
 // every answer with those of the twins that have the latest snapshot, and it always checks:
 //
 //   - the first requests of a run, and all requests while the state is small;
-//   - the snapshots before and after a request of a rare kind, such as one delete among thousands of writes;
-//   - the state when a node takes a snapshot, and a node's own state when it restarts or installs one;
+//   - the snapshots before and after a request of a rare kind, such as one delete among thousands of writes (see requestKind);
+//   - the latest state when any node takes a snapshot, and a node's own state when it restarts or installs one;
 //   - the last requests of a run, and the nodes' final states.
 //
 // A fault can therefore go unnoticed only if it comes and goes between two samples, and no node is affected by it then.

@@ -242,7 +242,7 @@ func (m *Checker) checkRepeatable(f finding) finding {
 	return newFinding(FaultNotDeterministic, notDeterministic, "%s That doesn't happen every time, so the cause may be in Apply, Snapshot or Restore.", f.evidence)
 }
 
-// repeatExperiments does the experiments again in a new checker, and skips the log's requests up to the position from.
+// repeatExperiments does the experiments again in a new checker, but takes no snapshots before the position from.
 // It returns the index of the first input at which one fails and the finding, or -1.
 func (m *Checker) repeatExperiments(again *Checker, from int) (at int, f finding) {
 	for i, input := range m.inputs {

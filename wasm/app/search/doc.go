@@ -7,7 +7,8 @@
 // one worker shrinks the winning run by removing unnecessary events.
 //
 // Read model.go (starting a search and showing its result), then job.go (the state of the workers). recovery.go answers
-// "Will it recover?" with core/recovery, which is quick enough to need no worker.
+// "Will it recover?" with core/recovery, which is quick enough to need no worker. network.go keeps the user's network
+// settings when the faults stop.
 //
 //	request := job.Find("leaders = 2", place, saved, 3)
 //	next, found, err := job.Finish(result) // for each worker

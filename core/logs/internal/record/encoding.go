@@ -57,8 +57,8 @@ func decode(from io.Reader) io.Reader {
 	return &plainReader{pieces: pieces}
 }
 
-// scanPiece is a [bufio.SplitFunc] that returns whole lines. It cuts a line that doesn't fit the buffer, but not inside a
-// control sequence or a line ending.
+// scanPiece is a [bufio.SplitFunc] that returns whole lines. It cuts a line that doesn't fit the buffer before its last
+// control sequence or carriage return, which may be incomplete.
 func scanPiece(data []byte, atEOF bool) (end int, piece []byte, err error) {
 	end = bytes.LastIndexByte(data, '\n') + 1
 	if atEOF {
