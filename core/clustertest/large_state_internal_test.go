@@ -34,7 +34,7 @@ type wordSetBugs struct {
 
 func (s *wordSet) Apply(index uint64, request []byte) (fsm.Response, error) {
 	s.applied = index
-	if verb, word, _ := strings.Cut(string(request), " "); verb == "remove" {
+	if verb, word, _ := strings.Cut(string(request), " "); strings.Trim(verb, "{}") == "remove" {
 		delete(s.words, word)
 	} else {
 		s.words[word] = true
@@ -152,6 +152,28 @@ func TestSamplingFindsWhatASnapshotLoses(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+// Requests that don't begin with their verb, such as JSON, are all of one kind. So a rare removal is not a sample.
+func TestSamplingFindsARestoreThatMerges(t *testing.T) {
+	t.Parallel()
+	for _, hasState := range []bool{true, false} {
+		for _, later := range []int{20, 100} {
+			m, want := wordSetWith(wordSetBugs{merges: true}), "Restore doesn't replace the old state"
+			if !hasState {
+				m.State, want = nil, "snapshots of the same index differ"
+			}
+			requireFailure(t, want, func(t testing.TB) {
+				c := NewOf(t, 3, m)
+				for i := range 2*unsampledSize + later {
+					c.Write(1, fmt.Sprint("{add} word", i))
+					if i == 2*unsampledSize {
+						c.Write(1, "{remove} word7")
+					}
+				}
+			})
+		}
 	}
 }
 

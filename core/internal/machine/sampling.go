@@ -18,6 +18,7 @@ import (
 //
 //   - the first requests of a run, and all requests while the state is small;
 //   - the snapshots before and after a request of a rare kind, such as one delete among thousands of writes (see requestKind);
+//   - that each sample replaces the state of a machine that is at the previous one;
 //   - the latest state when any node takes a snapshot, and a node's own state when it restarts or installs one;
 //   - the last requests of a run, and the nodes' final states.
 //
@@ -105,6 +106,7 @@ func (m *Checker) end(r inspect.Step) {
 
 // checkLastRequests repeats the experiments for the last requests of the log, and skips none of them.
 func (m *Checker) checkLastRequests(r inspect.Step) {
+	m.catchUp(r, 1)
 	from := max(len(m.log)-twinRequestsMax-1, 0)
 	if m.ended || !slices.ContainsFunc(m.log[from:], isSkipped) {
 		return

@@ -79,13 +79,13 @@ func (m *Checker) describeSnapshots() string {
 	return "a snapshot after each"
 }
 
-// checkSnapshot takes a snapshot of the reference, and restores it on two new twins. behind is a spare machine that has
-// applied all requests but the last, or nil.
+// checkSnapshot takes a snapshot of the reference, and restores it on two new twins, or on three after skipped requests.
+// behind is a spare machine that has applied all requests but the last, or nil.
 func (m *Checker) checkSnapshot(behind fsm.StateMachine) finding {
-	position := len(m.log)
+	position, previous := len(m.log), m.sampler.position
 	request := &m.log[position-1]
-	if m.sampler.position > 0 {
-		m.log[m.sampler.position-1].snapshot = nil
+	if previous > 0 {
+		m.log[previous-1].snapshot = nil
 	}
 	state := m.stateOf(m.reference)
 	request.skipped, request.state, request.snapshot = false, hash(state), snapshotOf(m.reference)
@@ -100,7 +100,11 @@ func (m *Checker) checkSnapshot(behind fsm.StateMachine) finding {
 	if behind == nil {
 		behind = m.replay(position - 1)
 	}
-	return m.addTwin(behind, m.log[position-2].index)
+	if f := m.addTwin(behind, m.log[position-2].index); f.fault != NoFault || previous == 0 || previous == position-1 {
+		return f
+	}
+	// Only a machine that is older than the skipped requests can show that Restore keeps what one of them removed.
+	return m.addTwin(m.replay(previous), m.log[previous-1].index)
 }
 
 // addTwin restores the latest snapshot on a machine that has applied the log up to the index appliedBefore, and
