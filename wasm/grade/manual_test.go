@@ -11,12 +11,12 @@ import (
 
 // moreMatchingExamples holds cases that the manual omits, in its table's format: file or sender, typed name, and who is credited.
 const moreMatchingExamples = "| `hw4.txt` | Ann Lee | Ann Lee |\n" +
-	"| `Ann Lee final.txt` | | a question: Ann Lee? |\n" +
+	"| `Ann Lee final.txt` | | you confirm: Glassraft suggests Ann Lee |\n" +
 	"| `Rob_Hale_hw4.txt` | Ann Lee | you choose |\n" +
 	"| `rhale_hw4.txt` | Robert Hale | Robert Hale |\n" +
-	"| `rhale_hw4.txt` | | a question: Robert Hale? |\n" +
+	"| `rhale_hw4.txt` | | you confirm: Glassraft suggests Robert Hale |\n" +
 	"| `chen_hw4.txt` | | you choose |\n" +
-	"| `chen.txt` | | a question: Carl Hen? |\n" +
+	"| `chen.txt` | | you confirm: Glassraft suggests Carl Hen |\n" +
 	"| `msoto@uni.example` | Maria Garcia | you choose |\n"
 
 func TestTheManualsExamplesSayWhoGetsAResult(t *testing.T) {
@@ -40,7 +40,7 @@ func TestTheManualsExamplesSayWhoGetsAResult(t *testing.T) {
 			case 'Y':
 				got = name + ", with a note"
 			case 'Q':
-				got = "a question: " + name + "?"
+				got = "you confirm: Glassraft suggests " + name
 			}
 		}
 		want := row[3]
