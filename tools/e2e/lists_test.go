@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"net/http"
+	"path/filepath"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -24,14 +25,16 @@ func withList(t *testing.T, list string, isServed func() bool) *page {
 	t.Helper()
 	harness, err := startOnce()
 	require.NoError(t, err)
+	file, found := harness.Report.Of(list)
+	require.True(t, found, list)
 	p := &page{harness.NewTab(t, e2e.Overrides{"/" + list: func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cache-Control", "no-store")
 		if !isServed() {
 			http.Error(w, "busy", http.StatusServiceUnavailable)
 			return
 		}
-		r.URL.Path = "/" + list // Under its hashed name, the list would be cached, and a reload wouldn't ask for it again.
-		harness.Handler.ServeHTTP(w, r)
+		// The site's handler would let the browser cache the list, and a reload wouldn't ask for it again.
+		http.ServeFile(w, r, filepath.Join(harness.Dir, file.Name))
 	}}), t}
 	reducedMotion(p)
 	return p

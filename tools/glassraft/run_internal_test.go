@@ -74,7 +74,7 @@ func testBuild(t *testing.T, dir string) {
 	require.Equal(t, cli.StatusOK, status, errs.String())
 	require.Regexp(t, `(?m)^ +bytes +raw +brotli +gzip$`, out.String())
 	require.Regexp(t, `(?m)^ *glassraft\.[0-9a-f]{12}\.wasm +\d+ +\d+ +\d+$`, out.String())
-	require.Regexp(t, `(?m)^ *scripts/ \(30 files\) +\d+ +\d+ +\d+$`, out.String())
+	require.Regexp(t, `(?m)^ *scripts/ \(29 files\) +\d+ +\d+ +\d+$`, out.String())
 	require.Regexp(t, `(?m)^ *all +\d+ +\d+ +\d+$`, out.String())
 	require.FileExists(t, filepath.Join(dir, "index.html"))
 }
