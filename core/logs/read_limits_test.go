@@ -61,7 +61,8 @@ func TestEndlessLogsAreRefused(t *testing.T) {
 		"a gzip bomb": {&endless{part: always(packed.String()), parts: 200}, "more than 20 million lines in one file"},
 		"members":     {&endless{part: func(i int) string { return lineAt(i, `"%x became leader at term 2"`, 1<<40+i) }, parts: 9000}, "line 501: more than 500 members"},
 		"terms":       {&endless{part: func(i int) string { return lineAt(3600*i, `"%s became leader at term %d"`, id, i+1) }, parts: 200_000}, "more than 100000 terms"},
-		"jumps back":  {&endless{part: func(i int) string { return lineAt(-9*i, `"a"`) + lineAt(1-9*i, `"a"`) }, parts: 200_000}, "backward jumps in time"},
+		"jumps back":  {&endless{part: always(lineAt(0, `"a"`) + lineAt(9, `"a"`) + lineAt(18, `"a"`)), parts: 200_000}, "backward jumps in time"},
+		"backwards":   {&endless{part: func(i int) string { return lineAt(-9*i, `"a"`) + lineAt(1-9*i, `"a"`) }, parts: 2_000_000}, "more than 256 MiB"},
 		"long names":  {&endless{part: always(lineAt(0, `"starting an etcd server","name":"%s"`, strings.Repeat("a", 1<<19))), parts: 1000}, "more than 128 MiB of names"},
 	} {
 		t.Run(name, func(t *testing.T) { // One after the other, because they need memory.
