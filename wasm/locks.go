@@ -12,13 +12,14 @@ import (
 // A tab holds a Web Lock on its open run, so that other tabs can tell that the run is in use. Web Locks exist only on
 // HTTPS and on localhost.
 
-// lockWaitMs is how long a reloaded page waits for the lock that it held before the reload. It shows the run meanwhile.
+// lockWaitMs is how long the page waits for a lock that this tab has just given up, as in a reload.
 const lockWaitMs = 5_000
 
 // runLocks are the Web Locks that this tab holds.
 type runLocks struct {
 	current   runLock // the lock of the open run
 	tentative runLock // the lock of a run that is being opened
+	releasing string  // the previous run, until the browser has released its lock
 }
 
 // runLock is the Web Lock of a run.
@@ -36,6 +37,7 @@ func (p *page) switchLock(id string) {
 	}
 	if held.current.release.Truthy() {
 		held.current.release.Invoke()
+		held.releasing = held.current.run
 	}
 	held.current = runLock{run: id}
 	_ = writeStorage("sessionStorage", tabKey, id)
@@ -87,13 +89,14 @@ func (p *page) tryLock(id string, done func(locked bool)) {
 		done(true)
 		return
 	}
-	wasOurs := navigationType() == "reload" && p.locks.current.run == "" && id == readStorage("sessionStorage", tabKey)
+	isReloaded := navigationType() == "reload" && p.locks.current.run == "" && id == readStorage("sessionStorage", tabKey)
+	wasOurs := isReloaded || id == p.locks.releasing
 	p.requestLock(locks, id, map[string]any{"ifAvailable": true}, func(locked bool) {
 		if locked || !wasOurs {
 			done(locked)
 			return
 		}
-		// The previous page in this tab may not have released the lock yet.
+		// The browser may not have released this tab's own lock yet.
 		signal := js.Global().Get("AbortSignal").Call("timeout", lockWaitMs)
 		p.requestLock(locks, id, map[string]any{"signal": signal}, done)
 	})
@@ -125,6 +128,9 @@ func (p *page) requestLock(locks js.Value, id string, options map[string]any, do
 	// The promise settles when the lock is released, or when the request fails.
 	p.whenSettled(locks.Call("request", autosave.KeyPrefix+id, options, granted), func(reason js.Value, ok bool) {
 		granted.Release()
+		if p.locks.releasing == id {
+			p.locks.releasing = ""
+		}
 		if !ok { // Any error but a timeout means that locks aren't allowed here, so carry on as if we had the lock.
 			answer(reason.Get("name").String() != "TimeoutError")
 		}
