@@ -33,7 +33,10 @@ func TestGoldenStories(t *testing.T) {
 	} {
 		files = append(files, "../testdata/faults/"+name+".txt")
 	}
-	for _, name := range []string{"break_hard_state_first", "break_snapshot_not_reported", "disk_hangs_synchronous", "force_new_cluster", "transfer_aborted"} {
+	for _, name := range []string{
+		"break_hard_state_first", "break_snapshot_not_reported", "disk_hangs_synchronous", "force_new_cluster", "switch_options",
+		"transfer_aborted",
+	} {
 		files = append(files, "../testdata/play/play_"+name+".txt")
 	}
 	for _, file := range files {

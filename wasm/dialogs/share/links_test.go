@@ -20,6 +20,7 @@ import (
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
 )
 
 // linked returns a page with some events, and the fragment of its link.
@@ -261,5 +262,14 @@ func TestPageIsAFile(t *testing.T) {
 	x := pagetest.NewBrowser().Open(t, "", "", func(begin *app.Start) { begin.Window.Address = "file:///home/glassraft.html" })
 	for _, id := range []string{"notes", "teaching", "differences", "lesson-help", "offline"} {
 		require.NotContains(t, pagetest.Enabled(x.Model), action.ID(id))
+	}
+}
+
+func TestALocalLinkComesWithTheWayToASinglePage(t *testing.T) {
+	t.Parallel()
+	for address, isLocal := range map[string]bool{"http://127.0.0.1:8080/": true, "file:///home/me/demo.html": true, "https://example.org/": false} {
+		x := pagetest.NewBrowser().Open(t, "", "", pagetest.WithoutMotion, func(s *app.Start) { s.Window.Address = address })
+		x.Act(action.Share)
+		require.Equal(t, isLocal, strings.Contains(scenetest.Words(x.Model, ""), "glassraft build -single demo.html -open FILE"), address)
 	}
 }

@@ -198,6 +198,7 @@ func TestNodesWithDifferentOptionsAllGetTheChosenOnes(t *testing.T) {
 	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 1 voters=(1,2,3) prevote=true\nadd-nodes 2 voters=(1,2,3)\nrun for 1s\n"))
 	require.NoError(t, ask(t, m))
 	require.Contains(t, m.WhatIf.Note, "options differ")
+	require.Empty(t, m.WhatIf.Problem)
 	require.Equal(t, []string{"PreVote on"}, m.WhatIf.Comparison().Options[compare.Changed])
 }
 
