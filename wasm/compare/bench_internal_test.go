@@ -23,7 +23,7 @@ func BenchmarkRepeat(b *testing.B) {
 		require.NoError(b, o.Err)
 	}
 	h, events := runner.History(), runner.History().Events()
-	fork, err := ForkOf(h, 0)
+	fork, err := ForkOf(h)
 	require.NoError(b, err)
 	q := history.WhatIf{Fork: fork, End: h.At()}
 	require.NoError(b, q.Changes.SetOption("prevote", "true"))

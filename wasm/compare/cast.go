@@ -128,11 +128,12 @@ func isRepair(e core.Event) bool {
 	return false
 }
 
-// leaderOf returns the leader with the highest term, or 0.
+// leaderOf returns the leader with the highest term, or 0. A removed leader doesn't count: whoever shuts it down means
+// that node, and not its successor.
 func leaderOf(c *core.Cluster) (leader core.NodeID) {
 	var term core.Term
 	for _, n := range c.Nodes() {
-		if n.IsLeader() && n.State().Term > term {
+		if n.IsLeader() && n.State().Term > term && isMember(n.Membership(), n.ID()) {
 			leader, term = n.ID(), n.State().Term
 		}
 	}

@@ -117,7 +117,7 @@ func TestRandomFaultsStayOnTheirNodes(t *testing.T) {
 	h := play(t, led+"add-clients 2\nhostility cruel for=2s compact-after=5\nrun for 3s\n")
 	c := ask(t, h, "prevote=true")
 	require.Empty(t, c.Deviations)
-	require.Contains(t, c.Basis, "All repeats have the same random faults")
+	require.Regexp(t, `The faults up to \d+ ms count as random.* Other random faults may give another answer`, c.Basis)
 	require.NotEmpty(t, faults(h.Events()))
 	require.Equal(t, faults(h.Events()), faults(events(t, c, 7, compare.Changed)))
 }
@@ -129,4 +129,27 @@ func TestTicksFireATimerExactlyIfTheyDidInTheUsersRun(t *testing.T) {
 	require.Regexp(t, `^[1-9].* \| [1-9]`, table(c)["Elections begun"])
 	c = ask(t, play(t, led+fmt.Sprintf("tick 2 count=%d\n", timer.Ticks-1)), "election-tick=100 election-tick-top=120")
 	require.NotContains(t, events(t, c, compare.Example, compare.Changed), core.Tick{Node: 2, Count: timer.Ticks - 1})
+}
+
+func TestAFaultThatCouldMeanTheNodeOrTheLeaderIsNamed(t *testing.T) {
+	t.Parallel()
+	require.Contains(t, ask(t, play(t, usurped+"partition 3\n"), "prevote=true").Basis,
+		"At 1630 ms, “partition 3” hit the leader in your run. You had done the same to S3 before")
+	for _, run := range []string{usurped + "crash 3\n", led + strings.Repeat("partition 3\nrun for 20ms\nheal\n", 2)} {
+		require.NotContains(t, ask(t, play(t, run), "prevote=true").Basis, "You had done the same", run)
+	}
+}
+
+func TestAFaultAfterHostilityCalmIsSaidToCountAsRandom(t *testing.T) {
+	t.Parallel()
+	c := ask(t, play(t, led+"hostility rough\nrun for 100ms\nhostility calm\nrun for 1s\npartition 1\n"), "prevote=true")
+	require.Contains(t, c.Basis, "The faults up to 1230 ms count as random")
+}
+
+func TestShuttingDownARemovedLeaderMeansThatNode(t *testing.T) {
+	t.Parallel()
+	c := ask(t, play(t, led+"propose-conf-change 1 r1\nrun for 1s\ncrash 1\n"), "step-down-on-removal=true")
+	require.Empty(t, c.Deviations)
+	require.Equal(t, "shorter in 20 of 20", verdicts(c)["Time without a working leader"])
+	require.Contains(t, events(t, c, compare.Example, compare.Changed), core.Crash{Node: 1})
 }

@@ -14,7 +14,7 @@
 //	the runs          experiment.go, side.go
 //	the measurements  tally.go, requests.go, backlog.go, leases.go and stopwatch.go, which fold the effects
 //	the verdicts      figures.go, figures_requests.go, trend.go (whether a figure differs), violations.go
-//	the words         rows.go, headline.go, deviations.go, options.go
+//	the words         rows.go, headline.go, basis.go, deviations.go, options.go
 //
 // # Terms
 //
@@ -23,7 +23,9 @@
 //	example    the pair with the user's own seed and times
 //	repeat     a pair with another seed, in which all actions are delayed by one random time
 //	setup      the first events of a run, which create the cluster and may elect its first leader
-//	action     an event that the scheduler would not have chosen, whether it came from a click, a script or the weather
+//	action     an event that the scheduler would not have chosen, whether it came from a click, a script or random faults
+//	routine    describes the ordinary work of nodes and the network, such as a delivery or a tick
+//	part       a node of the user's run; its player is the node that stands in for it on a side
 //	deviation  an action that couldn't keep its meaning on a side; the pair then doesn't count
 //	figure     something that is measured on each side, and may get a row
 //	finding    a clause that says how a figure differs; the headline is made of findings

@@ -164,6 +164,10 @@ func (x *experiment) play(s *side, pair, side int) error {
 	actions := slices.Clone(x.actions)
 	for i := range actions {
 		actions[i].time += delay
+		if e, is := actions[i].event.(core.SetOptions); is && e.Seed != nil && pair != Example {
+			e.Seed = new(*e.Seed + seed) // Otherwise all repeats would have the same luck from here on.
+			actions[i].event = e
+		}
 	}
 	return s.replay(actions, start.Options)
 }

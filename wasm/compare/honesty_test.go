@@ -173,3 +173,17 @@ func TestGivingUpIsNotBeingQuick(t *testing.T) {
 	require.Regexp(t, `^at least`, table(c)["Slowest request"])
 	require.False(t, row(t, c, "Slowest request").Differs)
 }
+
+func TestLeasesAreNoPureGainIfOneNodeHasThemAlready(t *testing.T) {
+	t.Parallel()
+	const run = "config " + tuned + "\nadd-nodes 1 voters=(1,2,3) checkquorum=true " + leases + "\nadd-nodes 2 voters=(1,2,3)\ncampaign 2\nstabilize\n" + clients + "run for 1s\n"
+	require.Regexp(t, `a read at .* Lease reads can be stale`, ask(t, play(t, run), leases).Headline)
+}
+
+// The clients wait for longer than the failover takes on either side.
+func TestAnOutageComesWithTheClientsTimeout(t *testing.T) {
+	t.Parallel()
+	c := ask(t, play(t, led+"add-clients 3 timeout-us=3400000\nrun for 300ms\ncrash 1\nrun for 4s\n"), etcd)
+	require.Contains(t, row(t, c, "Longest write outage").About, "a client waits up to 3400 ms")
+	require.Contains(t, c.Headline, "there is no working leader for")
+}

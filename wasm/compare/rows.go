@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core/say"
+	"glassraft/wasm/narration/situation"
 )
 
 // Row is one figure, measured on both sides.
@@ -67,6 +68,9 @@ func (r results) rows(trends []trend) []Row {
 	var clear, others []Row
 	for _, t := range trends {
 		row := Row{Name: t.name, About: t.about, Verdict: t.verdict(), Differs: t.isClear()}
+		if timeout := r.example.tallies[Original].clientTimeout; t.name == outage.name && timeout > 0 {
+			row.About = say.Sentences(row.About, say.Fill("On both sides, a client waits up to {time} for an answer, which can hide a shorter outage.", situation.Duration(timeout)))
+		}
 		for side := range row.Cells {
 			row.Cells[side] = t.cell(side)
 			if r.example.keptMeaning() {

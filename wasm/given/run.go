@@ -48,6 +48,7 @@ func play(plan []reign, logs []Log, config core.Config, newObserver func() core.
 		before = next.after
 	}
 
+	// What if recognises the end of the construction by these restarts; see compare.ForkOf.
 	r.comment("All nodes restart, so that nobody leads.")
 	r.do("power-cut")
 	r.connect(everyone)

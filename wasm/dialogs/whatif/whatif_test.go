@@ -165,6 +165,30 @@ func TestAComparisonSurvivesAReloadALinkAndAFile(t *testing.T) {
 	}
 }
 
+func TestARunFromLogsGetsTheSameAnswerAfterAReloadOrARewind(t *testing.T) {
+	t.Parallel()
+	for _, point := range []string{setup.Figure7, setup.Figure8} {
+		start := func() *pagetest.Tab {
+			x := pagetest.NewBrowser().Open(t, "", "")
+			pagetest.Press(t, x.Model, action.NewCluster)
+			pagetest.Send(t, x.Model, app.Input{Field: setup.FieldPoint, Text: point})
+			pagetest.Send(t, x.Model, app.Submit{})
+			for _, line := range []string{"run for 1s", "crash leader"} {
+				require.NoError(t, x.Do(line))
+			}
+			x.Pass(5_000)
+			return x
+		}
+		atOnce, rewound := start().Model, start().Model
+		pagetest.Press(t, rewound, action.First)
+		for _, m := range []*app.Model{atOnce, rewound, start().Reload().Model} {
+			require.NoError(t, ask(t, m, setup.FieldTimeoutMax, "900"))
+			require.Contains(t, m.WhatIf.Comparison().Method, "your run from 1000 ms", point)
+			require.Equal(t, atOnce.WhatIf.Comparison().Rows, m.WhatIf.Comparison().Rows, point)
+		}
+	}
+}
+
 func TestStoppingTheComparisonOfAFileKeepsItsRun(t *testing.T) {
 	t.Parallel()
 	asked, m := isolated(t), pagetest.Page(t, 3)
