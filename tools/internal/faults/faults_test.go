@@ -6,6 +6,11 @@ var faults = []fault{
 	// Safety
 	{
 		"unsafe lease reads look like a pure gain",
+		"wasm/compare/headline.go", "findings, warnings := r.describeSafety()", "var findings, warnings []say.Text",
+		"wasm/compare", "TestUnsafeLeaseReadsAreNoPureGain",
+	},
+	{
+		"a deposed leader goes unnoticed unless a read arrives",
 		"wasm/compare/violations.go", "if t.leases.exposedAt != 0 {", "if false {",
 		"wasm/compare", "TestUnsafeLeaseReadsAreNoPureGain",
 	},
@@ -20,6 +25,11 @@ var faults = []fault{
 		"wasm/compare", "TestUnsafeLeaseReadsAreNoPureGain",
 	},
 	{
+		"only the leases of S1 count",
+		"wasm/compare/violations.go", "append(mapped(x.cluster.Nodes(), (*core.Node).Options), OptionsOf(x.cluster))", "[]core.Options{OptionsOf(x.cluster)}",
+		"wasm/compare", "TestLeasesAreNoPureGainIfOneNodeHasThemAlready",
+	},
+	{
 		"a rare stale read passes for luck",
 		"wasm/compare/violations.go", "(needsLease ||", "(false && needsLease ||",
 		"wasm/compare", "TestQuestions",
@@ -32,13 +42,8 @@ var faults = []fault{
 
 	// Outages and slow requests
 	{
-		"an outage is reported after the clients have finished",
-		"wasm/compare/figures_requests.go", "case !t.hasClientsAtWork:", "case false:",
-		"wasm/compare", "TestAnOutageNeedsClientsThatWereWriting",
-	},
-	{
-		"an outage is reported without any writes",
-		"wasm/compare/figures_requests.go", "case !slices.ContainsFunc(t.requests.byClients, isWrite):", "case false:",
+		"an outage is reported although no client was writing",
+		"wasm/compare/figures_requests.go", "\tswitch {\n\tcase !slices", "\tswitch {\n\tcase true:\n\tcase !slices",
 		"wasm/compare", "TestAnOutageNeedsClientsThatWereWriting",
 	},
 	{
@@ -60,6 +65,11 @@ var faults = []fault{
 		"an outage includes the waits of clients without saying so",
 		"wasm/compare/figures_requests.go", " It includes their waits before they retry, so it can last longer than its cause.", "",
 		"wasm/compare", "TestAnOutageComesWithItsCause",
+	},
+	{
+		"the timeout of the clients silently hides an outage",
+		"wasm/compare/rows.go", "timeout > 0", "false",
+		"wasm/compare", "TestAnOutageComesWithTheClientsTimeout",
 	},
 	{
 		"the headline gives an outage without its cause",
@@ -99,8 +109,28 @@ var faults = []fault{
 		"wasm/compare", "TestAPlaceboRarelyHasAnEffect",
 	},
 	{
+		"a seed in the run gives all repeats the same luck",
+		"wasm/compare/experiment.go", "e.Seed != nil && pair != Example", "false",
+		"wasm/compare", "TestASeedInTheRunDoesNotMakeTheRepeatsAlike",
+	},
+	{
+		"rare harm hides behind a gain",
+		"wasm/compare/headline.go", "case isOnlyObjection:", "case false && isOnlyObjection:",
+		"wasm/compare", "TestRareHarmDoesNotHideBehindAGain",
+	},
+	{
+		"a client that gives up counts as quick",
+		"wasm/compare/trend.go", "!lower.isCutShort", "(true || lower.isCutShort)",
+		"wasm/compare", "TestGivingUpIsNotBeingQuick",
+	},
+	{
+		"refusing writes seems to make them quicker",
+		"wasm/compare/headline.go", "return t.scale == latencies &&", "return false &&",
+		"wasm/compare", "TestRefusingWritesDoesNotMakeThemQuicker",
+	},
+	{
 		"figures grow with the span without a warning",
-		"wasm/compare/headline.go", "either[say.Text](isRestless,", "either[say.Text](false && isRestless,",
+		"wasm/compare/basis.go", "either[say.Text](isRestless,", "either[say.Text](false && isRestless,",
 		"wasm/compare", "TestBothSidesGoOnUntilRestOrTheLimit",
 	},
 
@@ -137,8 +167,23 @@ var faults = []fault{
 	},
 	{
 		"one schedule of random faults stands for all",
-		"wasm/compare/headline.go", "return a.isRandom", "return false",
+		"wasm/compare/basis.go", "if len(random) == 0 {", "if true {",
 		"wasm/compare", "TestRandomFaultsStayOnTheirNodes",
+	},
+	{
+		"a fault on the leader silently stays on its node",
+		"wasm/compare/basis.go", "if a.hitsLeader() &&", "if false &&",
+		"wasm/compare", "TestAFaultThatCouldMeanTheNodeOrTheLeaderIsNamed",
+	},
+	{
+		"shutting down a removed leader means its successor",
+		"wasm/compare/cast.go", " && isMember(n.Membership(), n.ID())", "",
+		"wasm/compare", "TestShuttingDownARemovedLeaderMeansThatNode",
+	},
+	{
+		"the construction of given logs counts as actions",
+		"wasm/compare/fork.go", "h.Line(), givenLogsLength(h)", "h.Line(), 0",
+		"wasm/dialogs/whatif", "TestARunFromLogsGetsTheSameAnswerAfterAReloadOrARewind",
 	},
 
 	// The dialog and the panel
@@ -149,8 +194,13 @@ var faults = []fault{
 	},
 	{
 		"a comparison extends the original run",
-		"wasm/dialogs/whatif/sides.go", "\tif end, isOpened :=", "\tif run == (compare.Place{}) {\n\t\t_ = h.Seek(m.question().End)\n\t\t_, _ = h.Do(core.Wait{Until: h.Cluster().Now() + 1})\n\t}\n\tif end, isOpened :=",
+		"wasm/dialogs/whatif/dialog.go", "m.Asked++", "m.Asked++\n\t_, _ = h.Do(core.Wait{Until: h.Cluster().Now() + 1})",
 		"wasm/dialogs/whatif", "TestAskingLeavesTheUsersRunAlone",
+	},
+	{
+		"a continued example silently becomes the baseline",
+		"wasm/dialogs/whatif/dialog.go", "case m.latestSideStart() != nil:", "case false:",
+		"wasm/dialogs/whatif", "TestAQuestionAboutAContinuedExampleSaysSo",
 	},
 	{
 		"the page does not say which run goes on",
@@ -176,6 +226,11 @@ var faults = []fault{
 		"a comparison is lost on a reload",
 		"core/script/saved_what_if.go", "if q == (history.WhatIf{}) {", "if true {",
 		"wasm/dialogs/whatif", "TestAComparisonSurvivesAReloadALinkAndAFile",
+	},
+	{
+		"a run with a switch keeps a version that cannot hold it",
+		"core/script/saved_what_if.go", "core.KindSetOptions.String(), whatIfKeyword", `whatIfKeyword, core.KindSetOptions.String() + "?"`,
+		"core/script", "TestOnlyARunThatNeedsVersion3HasIt",
 	},
 	{
 		"every run gets a version that earlier releases refuse",
@@ -245,7 +300,7 @@ var faults = []fault{
 		"wasm/picture/card", "TestALessonNamesTheOptionsInOneLine",
 	},
 	{
-		"the notice about the earlier text is not meant to fade",
+		"the notice about the earlier text stays",
 		"wasm/mode/lesson/editor/model.go", "ShowBriefly(", "Show(",
 		"wasm/mode/lesson/editor", "TestOnlyTheNoticeAboutTheEarlierTextFades",
 	},

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// fault is an edit that undoes a fix. Its paths are relative to the project's root.
+// fault is a defect of the project, as an edit that undoes its fix. Its paths are relative to the project's root.
 type fault struct {
 	name           string
 	file, old, new string // old occurs exactly once in the file
@@ -46,6 +46,7 @@ func requireResult(t *testing.T, root string, f fault, want string) {
 	require.True(t, strings.Contains(string(output), "--- "+want+": "+f.test+" "), "want %s, but got (%v):\n%s", want, err, output)
 	require.NotContains(t, string(output), "\npanic: ", "an assertion must notice the fault")
 	if want == "FAIL" {
+		require.NotContains(t, string(output), "go build: ", "the page must still build")
 		t.Logf("%.1500s", output)
 	}
 }
@@ -58,6 +59,9 @@ func copyProject(t *testing.T) (root string) {
 	root = t.TempDir()
 	for name := range strings.SplitSeq(strings.TrimSuffix(string(names), "\x00"), "\x00") {
 		content, err := os.ReadFile(filepath.Join(project, name))
+		if os.IsNotExist(err) { // It has been deleted, but Git doesn't know yet.
+			continue
+		}
 		require.NoError(t, err)
 		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(root, name)), 0o700))
 		require.NoError(t, os.WriteFile(filepath.Join(root, name), content, 0o600))
