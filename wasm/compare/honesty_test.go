@@ -187,3 +187,10 @@ func TestAnOutageComesWithTheClientsTimeout(t *testing.T) {
 	require.Contains(t, row(t, c, "Longest write outage").About, "a client waits up to 3400 ms")
 	require.Contains(t, c.Headline, "there is no working leader for")
 }
+
+// A run from given logs also begins with a power cut and restarts, but has no clients yet.
+func TestClientsThatMeetAPowerCutAtTheStartSeeItsOutage(t *testing.T) {
+	t.Parallel()
+	const run = "add-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n" + clients + "power-cut\nrestart 1\nrestart 2\nrestart 3\nrun for 1s\n"
+	require.Contains(t, verdicts(ask(t, play(t, run), etcd))["Longest write outage"], "longer in")
+}
