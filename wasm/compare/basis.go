@@ -31,22 +31,23 @@ func (r results) describeRepeatedFault() say.Text {
 	for _, a := range r.actions {
 		wasOnFollower := func(first action) bool { return first.number == a.sameAs && !first.hitsLeader() }
 		if a.hitsLeader() && slices.ContainsFunc(r.actions, wasOnFollower) {
-			return say.Fill("At {time}, “{action}” hit the leader in your run. You had done the same to {node} before, so the repeats hit that node again, even if another one leads.",
+			return say.Fill("At {time}, “{action}” hit the leader in your run. You had done the same to {node} before, so the repeats hit that node again, even if another node leads.",
 				situation.Duration(a.time), say.Verbatim(a.event.String()), a.leader)
 		}
 	}
 	return ""
 }
 
-// describeRandomFaults says which faults count as random. That can include the user's own, because "hostility calm"
-// leaves no event behind.
+// describeRandomFaults names the last fault that counts as random. That fault can be the user's own, because "hostility
+// calm" leaves no event behind.
 func (r results) describeRandomFaults() say.Text {
-	random := slices.DeleteFunc(slices.Clone(r.actions), func(a action) bool { return !a.isRandom })
-	if len(random) == 0 {
-		return ""
+	for _, a := range slices.Backward(r.actions) {
+		if a.isRandom && a.isFault() {
+			return say.Fill("Random faults hit the same nodes in all repeats, whichever node leads, and other random faults may give another answer. The last fault that counts as random is “{action}” at {time}.",
+				say.Verbatim(a.event.String()), situation.Duration(a.time))
+		}
 	}
-	return say.Fill("The faults up to {time} count as random, so they hit the same nodes in all repeats, whichever one leads. Other random faults may give another answer.",
-		situation.Duration(random[len(random)-1].time))
+	return ""
 }
 
 // method says what time the figures cover.

@@ -117,7 +117,7 @@ func TestRandomFaultsStayOnTheirNodes(t *testing.T) {
 	h := play(t, led+"add-clients 2\nhostility cruel for=2s compact-after=5\nrun for 3s\n")
 	c := ask(t, h, "prevote=true")
 	require.Empty(t, c.Deviations)
-	require.Regexp(t, `The faults up to \d+ ms count as random.* Other random faults may give another answer`, c.Basis)
+	require.Contains(t, c.Basis, "other random faults may give another answer")
 	require.NotEmpty(t, faults(h.Events()))
 	require.Equal(t, faults(h.Events()), faults(events(t, c, 7, compare.Changed)))
 }
@@ -143,7 +143,7 @@ func TestAFaultThatCouldMeanTheNodeOrTheLeaderIsNamed(t *testing.T) {
 func TestAFaultAfterHostilityCalmIsSaidToCountAsRandom(t *testing.T) {
 	t.Parallel()
 	c := ask(t, play(t, led+"hostility rough\nrun for 100ms\nhostility calm\nrun for 1s\npartition 1\n"), "prevote=true")
-	require.Contains(t, c.Basis, "The faults up to 1230 ms count as random")
+	require.Contains(t, c.Basis, "The last fault that counts as random is “partition 1” at 1230 ms.")
 }
 
 func TestShuttingDownARemovedLeaderMeansThatNode(t *testing.T) {

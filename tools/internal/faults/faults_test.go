@@ -167,7 +167,7 @@ var faults = []fault{
 	},
 	{
 		"one schedule of random faults stands for all",
-		"wasm/compare/basis.go", "if len(random) == 0 {", "if true {",
+		"wasm/compare/basis.go", "a.isRandom && a.isFault()", "false",
 		"wasm/compare", "TestRandomFaultsStayOnTheirNodes",
 	},
 	{
