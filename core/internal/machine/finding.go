@@ -9,7 +9,7 @@ import (
 	"glassraft/core/internal/inspect"
 )
 
-// finding is a fault with its explanation. The zero value means that there is none.
+// finding describes a fault in the state machine. The zero value means that the check passed.
 type finding struct {
 	fault     Fault
 	diagnosis string // what is wrong with the machine; "" if the evidence needs no summary

@@ -1,8 +1,8 @@
-// Package faults checks regression tests. It puts each fault that we have fixed back into a copy of the project, and requires
-// the fault's test to pass before that edit and to fail after it. It contains only tests.
+// Package faults checks that regression tests can fail. It undoes one fix at a time in a copy of the project. The fix's test
+// must pass before the edit, and fail after it. The package contains only tests.
 //
-// The faults are listed in faults_test.go. So far they are those of What if, and of the lessons that compare options. If you
-// rewrite a line that the list quotes, update its entry.
+// faults_test.go lists the edits, which cover What if and the lessons that compare options. If you rewrite a line of code that
+// an entry quotes, update the entry.
 //
 //	make test-faults
 package faults
