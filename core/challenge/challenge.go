@@ -219,6 +219,9 @@ func (c *Challenge) Definition() *Definition { return c.definition }
 // Code is the Code of the challenge's Definition.
 func (c *Challenge) Code() string { return c.definition.Code() }
 
+// HasComments reports whether the challenge's script has a comment.
+func (c *Challenge) HasComments() bool { return c.file.HasComments() }
+
 // Text returns the challenge as a script for players: without comments, solution, shortcuts or result.
 func (c *Challenge) Text() string {
 	f := script.File{Config: c.Config()}

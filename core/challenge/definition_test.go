@@ -36,3 +36,53 @@ func TestACopyFindsItsOriginalWithoutBeingRun(t *testing.T) {
 		}
 	}
 }
+
+// Release 1.6 took indented comments for text, and copied them into results.
+func TestIndentedCommentsKeepTheCodeAndOldResultsValid(t *testing.T) {
+	t.Parallel()
+	const text = `glassraft 1
+challenge Make S1 lead.
+  # private 1
+add-nodes 3 voters=(1,2,3)
+reach S1 stands
+  # private 2
+  for election | S1.role = candidate
+reach S1 has vote
+  # 2 | leader = S1
+allow campaign any
+allow deliver any
+hint Ask.
+  # private 3
+impossible
+  - S1 is slow.
+    why Time stands still.
+    # private 4
+  - S1 is down.
+teaches A majority is enough.
+  # private 5
+`
+	const oldResult = `glassraft 1
+challenge Make S1 lead. # private 1
+add-nodes 3 voters=(1,2,3)
+reach S1 stands # private 2 for election | S1.role = candidate
+reach S1 has vote # 2 | leader = S1
+allow campaign any
+allow deliver any
+hint Ask. # private 3
+impossible
+  - S1 is slow.
+    why Time stands still. # private 4
+  - S1 is down.
+teaches A majority is enough. # private 5
+result Kim
+  campaign 1
+  deliver 1>2
+  deliver 2>1
+`
+	old := parse(t, oldResult)
+	attempt, _ := play(t, text, strings.Join(old.Result.Lines, ";"))
+	require.Equal(t, challenge.Solved, attempt.Verdict())
+	require.Equal(t, "c801bea8", attempt.Challenge.Code(), "the code that release 1.6 shows")
+	require.True(t, old.Definition().SameAs(attempt.Challenge.Definition()))
+	require.NotContains(t, attempt.Result("Kim"), "private")
+}

@@ -13,7 +13,8 @@ import (
 )
 
 // A file consists of commands. Empty lines are ignored. Lines that start with #
-// are comments for the reader and belong to the next command. A line that ends in
+// are comments for the reader and belong to the next command. A comment among the
+// indented lines of a command belongs to that command (see IsIndentedComment). A line that ends in
 // \ continues on the next one. The first line is "glassraft 1". Lines of the form
 // "config name=value ..." may follow before the first command. They set values
 // that differ from core.BaseConfig.
@@ -37,14 +38,15 @@ type File struct {
 	Commands    []Command
 	Closing     string // the comment after the last command, in the form of Command.Comment
 
-	lines    []string // the script's lines, each with its original line ending
-	encoding textfile.Encoding
+	lines        []string // the script's lines, each with its original line ending
+	commentLines []int    // the indexes of the lines that are comments, in order
+	encoding     textfile.Encoding
 }
 
 // Command is one command of a script.
 type Command struct {
 	Line     int    // the number of the command's first line, from 1
-	Comment  string // the comment lines (#) before the command, with their newlines
+	Comment  string // the comment lines (#) before and inside the command, with their newlines
 	Action   Action
 	Expected *string // the expected output; nil if the script states none
 	You      bool    // the command has the prefix "you": the web app waits for the reader; a Runner doesn't

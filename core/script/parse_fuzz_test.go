@@ -42,6 +42,7 @@ func FuzzParse(f *testing.F) {
 	f.Add("propose-conf-change 1 v1=maybe\n# x\n\nv4\n----\nok\n\nprocess-ready\nstabilize 1 1 log-level=(a,b)\ncrash 1 \\")
 	f.Add("propose-conf-change 0 000000000000\n0\n----") // only the line ---- makes the 0 an input
 	f.Add(lessonWithMoves)
+	f.Add("glassraft 1\nsay a\n  # b\n  #2\nreach c\n  # d | safe\nsolution\n\t#\n  heal")
 	f.Add("glassraft 1\nsay a\ncard S2 vote\nyou \\\n crash 1\n----\nok\n\nsay b\ncard none\nyou deliver-msgs leader")
 	f.Add("glassraft 1\nhide logs requests\nsay a\nshow copies votes\ntry b\n  - c\n    heal\n    outcome d\n  - e\n    heal\nsay f\nshow none")
 	f.Fuzz(func(t *testing.T, text string) {

@@ -61,7 +61,7 @@ func findMisplacedDirection(block []string) (index int, advice string) {
 func isOwnLine(line, blockVerb string) bool {
 	word, _ := firstWord(line)
 	_, isCommand := verbIndex[word]
-	return isIndented(line) && (!isCommand || blockVerb == "try")
+	return isIndented(line) && !beginsComment(line) && (!isCommand || blockVerb == "try")
 }
 
 func isInBlock(line string) bool { return isIndented(line) || isDirection(line) }

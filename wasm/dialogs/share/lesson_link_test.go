@@ -55,7 +55,7 @@ func TestOwnLessonIsSharedByLink(t *testing.T) {
 	require.Equal(t, strings.Replace(shared, "lesson1.2.", "lesson1.3.", 1), y.Dialogs.Current.Values[share.ValueLesson], "the lesson can be shared again")
 }
 
-const commented = "# private 1\nglassraft 1\ntitle L\nadd-nodes 3 voters=(1,2,3)\n# private 2\nsay Hello.\n  #1 is text.\n" +
+const commented = "# private 1\nglassraft 1\ntitle L\nadd-nodes 3 voters=(1,2,3)\n# private 2\nsay Hello.\n  # private 7\n  #1 is text.\n \u200b#\u00a0private 8\n" +
 	"# private 3\n  campaign 1\n\n \u200b # private 4\nsay Bye.\n# private 5\n\u00a0say The end.\n# private 6"
 
 func TestEveryLinkToALessonOmitsItsComments(t *testing.T) {
@@ -89,7 +89,8 @@ func TestTheAuthorKeepsTheSpeakersNotes(t *testing.T) {
 		"a link of 1.5": pagetest.NewBrowser().Open(t, "", lessonLink(t, commented, 1), pagetest.WithoutMotion),
 	} {
 		x = x.Reload().Reload()
-		require.Contains(t, x.Lessons.Notes(nil).Notes, "private 2", name)
+		require.Contains(t, x.Lessons.Notes(nil).Notes, "private 2 private 7 private 8", name)
+		require.NotContains(t, x.Lessons.Notes(nil).Now, "private", name)
 		text, _, err := link.UnwrapLesson(x.Fragment)
 		require.NoError(t, err)
 		require.NotContains(t, text, "private", name)

@@ -187,8 +187,7 @@ func (m *Model) HasPrivateText() bool {
 		return false
 	}
 	hasSolution := s.Challenge.Solution != nil || s.Challenge.Shortcuts != nil
-	hasComments := strings.Contains("\n"+s.source.Text, "\n#")
-	return hasSolution || hasComments
+	return hasSolution || s.Challenge.HasComments()
 }
 
 // saveFile downloads text as a file. The file's name is the challenge's name, followed by suffix if that is not empty.

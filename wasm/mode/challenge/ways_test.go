@@ -150,6 +150,17 @@ func TestATeacherWritesSolvesAndSharesAChallenge(t *testing.T) {
 	require.Equal(t, full, later.Editor.Text)
 }
 
+func TestAnIndentedCommentIsOnlyInTheFullCopy(t *testing.T) {
+	t.Parallel()
+	const full = "glassraft 1\nchallenge Win.\n  # private\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n"
+	x := pagetest.NewBrowser().Open(t, "", "")
+	require.NoError(t, x.Update(app.FileOpened{Name: "win.txt", Content: []byte(full)}))
+	require.NotContains(t, x.Challenges.SharedText(), "private")
+	x.Window.TakeRequests()
+	pagetest.Act(t, x.Model, action.SaveFullChallenge, "")
+	require.Equal(t, full, string(x.Window.TakeRequests()[0].(browser.Download).Bytes))
+}
+
 func TestBrowsingChallengesAndResultsCostsNoSavedRun(t *testing.T) {
 	t.Parallel()
 	b := pagetest.NewBrowser()

@@ -19,8 +19,8 @@ func trimAllowPrefix(line string) string {
 	return strings.TrimPrefix(command, "once ")
 }
 
-// WithSolution returns a challenge's text with moves as its solution, replacing any previous one. All other lines stay
-// as they are.
+// WithSolution returns a challenge's text with moves as its solution, replacing any previous one. Comments and all other
+// lines stay as they are.
 func WithSolution(text string, moves []string) string {
 	solution := script.Moves{Verb: "solution", Lines: moves}.String() + "\n"
 	var b strings.Builder
@@ -28,6 +28,8 @@ func WithSolution(text string, moves []string) string {
 	for line := range strings.Lines(strings.TrimRight(text, "\r\n") + "\n") {
 		words := strings.Fields(line)
 		switch {
+		case script.IsIndentedComment(line):
+			b.WriteString(line)
 		case inSolution && len(words) > 0 && (line[0] == ' ' || line[0] == '\t'):
 		case strings.HasPrefix(line, "solution") && words[0] == "solution":
 			b.WriteString(solution)

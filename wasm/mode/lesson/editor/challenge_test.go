@@ -27,6 +27,7 @@ func TestASolutionReplacesOnlyTheOldOne(t *testing.T) {
 	for text, want := range map[string]string{
 		"# Mine\nbudget 3": "# Mine\nbudget 3\n\nsolution\n  heal\n",
 		"solution\r\n  crash 1\r\n\tcrash 2\r\n\r\nshortcut\n  crash 3\n": "solution\n  heal\n\r\nshortcut\n  crash 3\n",
+		"solution\n  # Mine\n  crash 1\n":                                 "solution\n  heal\n  # Mine\n",
 	} {
 		require.Equal(t, want, editor.WithSolution(text, []string{"heal"}))
 	}
