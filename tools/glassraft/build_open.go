@@ -6,6 +6,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"glassraft/core/challenge"
 	"glassraft/core/script"
@@ -38,7 +39,7 @@ func readOpened(ctx context.Context, name string) (site.Opened, error) {
 	return opened, nil
 }
 
-// playForOthers plays a script or a saved run, and returns as much of it as a link would contain.
+// playForOthers plays a script or a saved run, and returns it without comments and a challenge's solution.
 func playForOthers(ctx context.Context, text string) (string, error) {
 	if script.IsSaved([]byte(text)) {
 		_, err := script.Load([]byte(text), nil)
@@ -50,8 +51,11 @@ func playForOthers(ctx context.Context, text string) (string, error) {
 	}
 	if challenge.Is(f) {
 		c, err := challenge.Of(f)
-		if err != nil || c.Result != nil {
-			return text, err
+		switch {
+		case err != nil:
+			return "", err
+		case c.Result != nil:
+			return c.Text() + c.Result.String() + "\n", nil
 		}
 		return c.Text(), nil
 	}
@@ -66,8 +70,8 @@ func playForOthers(ctx context.Context, text string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if p.HasLesson() {
-		text = p.SharedText()
+	if text = p.SharedText(); strings.TrimSpace(text) == "" {
+		return "", errors.New("the script has no commands")
 	}
 	return text, playAsThePage(&p)
 }

@@ -38,6 +38,7 @@ func TestBuildRefusesToOpenAFileThatDoesNotPlay(t *testing.T) {
 	saved := savedElection(t)
 	for text, want := range map[string]string{
 		"":                                     "mine.txt is empty",
+		"# Only a comment.\n":                  "no commands",
 		"\x00\x01\x02\xff":                     "binary data",
 		elected + "crsh 1\n":                   "mine.txt:5: unknown command",
 		elected + "restart 1\nheal\n":          "mine.txt:5: ",
@@ -63,11 +64,24 @@ func TestBuildOpensWhatALinkWouldContain(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, []string{"mine.txt", text}, []string{opened.Name, opened.Content})
 	}
-	opened, err := readOpened(t.Context(), fileWith(t, elected+"# Pause here.\nsay S1 leads.\n"))
-	require.NoError(t, err)
-	require.Equal(t, elected+"say S1 leads.\n", opened.Content)
-	opened, err = readOpened(t.Context(), fileWith(t, ownChallenge+"# Too easy?\nsolution\n  crash 2\n"))
+	opened, err := readOpened(t.Context(), fileWith(t, ownChallenge+"# Too easy?\nsolution\n  crash 2\n"))
 	require.NoError(t, err)
 	require.Contains(t, opened.Content, "challenge Crash S2.")
 	require.NotRegexp(t, "solution|easy", opened.Content)
+}
+
+func TestBuildOmitsTheCommentsOfEveryScript(t *testing.T) {
+	t.Parallel()
+	const result = "result Kim\n  crash 2\n"
+	for name, row := range map[string]struct{ text, want string }{
+		"a lesson":              {elected + "# secret\nsay S1 leads.\n  # secret\n", elected + "say S1 leads.\n"},
+		"no narration":          {"# secret\n" + elected + "  # secret\ncrash 1\n# secret", elected + "crash 1\n"},
+		"a script of etcd/raft": {"# secret\nlog-level none\n----\nok\n\n# secret\n", "log-level none\n----\nok\n\n"},
+		"a result":              {ownChallenge + "# secret\nsolution\n  crash 2 how=secret\n" + result + "  # secret\n", result},
+	} {
+		opened, err := readOpened(t.Context(), fileWith(t, row.text))
+		require.NoError(t, err, name)
+		require.NotContains(t, opened.Content, "secret", name)
+		require.True(t, strings.HasSuffix(opened.Content, row.want), "%s: %s", name, opened.Content)
+	}
 }
