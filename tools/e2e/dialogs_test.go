@@ -21,12 +21,13 @@ func TestSlowNewClusterWithOptions(t *testing.T) {
 		holds  func(f frame) bool
 	}{
 		{"seven nodes", []field{{"nodes", "7"}}, "", func(f frame) bool { return len(f.Nodes) == 7 }},
-		{"times", []field{{"timeout-max", "400"}, {"latency-min", "2.5"}}, "latency-min-us=2500 election-tick-top=400", nil},
+		{"times", []field{{"timeout-min", "400"}, {"latency-min", "2.5"}}, "latency-min-us=2500 election-tick=400 election-tick-top=799", nil},
 		{"a seed", []field{{"more", "seed=4711"}}, "seed=4711", nil},
 		{"PreVote", []field{{"prevote", "true"}}, "prevote=true", nil},
 		{"CheckQuorum", []field{{"checkquorum", "true"}}, "checkquorum=true", nil},
 		{"reads on the lease", []field{{"checkquorum", "true"}, {"more", "read-only=lease-based"}}, "read-only=lease-based", func(f frame) bool { return f.Nodes[0].LeaseReads }},
 		{"more", []field{{"more", "election-tick=100 loss=5%"}}, "election-tick=100", nil},
+		{"etcd", []field{{"etcd", "true"}, {"more", "seed=3"}}, "heartbeat-tick=100 prevote=true", nil},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			p := p.in(t)
