@@ -199,6 +199,20 @@ func (w Weather) nextChange(c *core.Cluster, first dueEvent) (core.Time, bool) {
 	return t, true // no change was found up to t; a later call continues the search from there
 }
 
+// Next returns the weather's next fault or repair at the cluster's current time, or nil if there is none.
+func (w Weather) Next(c *core.Cluster) core.Event { return w.reconcile(c, c.Now()) }
+
+// Undoes reports whether the weather controls what an event changes, and would therefore undo it.
+func (w Weather) Undoes(e core.Event) bool {
+	switch e.(type) {
+	case core.SetLink:
+		return w.Hostility != Calm && !w.KeepsLinks
+	case core.Crash, core.PowerCut, core.Pause, core.Cut, core.Partition, core.SetClock, core.SetDisk:
+		return w.Hostility >= Rough
+	}
+	return false
+}
+
 // reconcile returns an event that brings the cluster closer to what the weather prescribes
 // for the time t, or nil if nothing differs.
 func (w Weather) reconcile(c *core.Cluster, t core.Time) core.Event {
@@ -307,4 +321,23 @@ func HasRandomFaults(c *core.Cluster) bool {
 		return c.UsualLink() != base && (c.UsualLink() == rough || c.UsualLink() == cruel)
 	}
 	return isAddedTo(c.Config().Link) || isAddedTo(c.ChosenLink())
+}
+
+// HasChosenLink reports whether the default link settings were changed, other than by a weather. Without KeepsLinks, a
+// weather's event is the same as a user's, so it recognises that event by its settings.
+func HasChosenLink(c *core.Cluster) bool {
+	for h := Calm; h <= Cruel; h++ {
+		if c.ChosenLink() == (Weather{Hostility: h}).linkSettings(c.Config().Link) {
+			return false
+		}
+	}
+	return true
+}
+
+// HasCustomLinks reports whether any link's settings differ from the default ones. No weather causes that.
+func HasCustomLinks(c *core.Cluster) bool {
+	return slices.ContainsFunc(c.LinksApart(), func(id core.LinkID) bool {
+		link, _, _ := c.Link(id) // Both nodes exist.
+		return link != c.UsualLink()
+	})
 }

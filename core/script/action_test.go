@@ -17,7 +17,7 @@ func TestParagraphsBeginOnlyAfterASentence(t *testing.T) {
 
 func TestActionsPrintAllTheirArguments(t *testing.T) {
 	t.Parallel()
-	for _, text := range []string{"process-append-thread 1 3", "process-apply-thread 1 3", "hostility rough for=2000ms seed=7 compact-after=12"} {
+	for _, text := range []string{"process-append-thread 1 3", "process-apply-thread 1 3", "hostility rough for=2000ms seed=7 compact-after=12", "hostility lossy keep-links=false"} {
 		a, err := script.ParseCommand(text)
 		require.NoError(t, err)
 		require.Equal(t, text, a.String())
