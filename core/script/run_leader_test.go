@@ -50,3 +50,24 @@ func TestCommandsCanNameTheLeader(t *testing.T) {
 	_, err = script.ParseCommand("crash ledaer")
 	require.ErrorContains(t, err, `a node such as 1 or S1, but found "ledaer"`)
 }
+
+func TestConditionsCanUseVariables(t *testing.T) {
+	t.Parallel()
+	const cutOff = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 2\nstabilize\npartition $leader\n"
+	result := run(t, cutOff+`expect leader = $leader and $leader.role = leader and leader.match($follower) = $follower.last
+run until leader != none and leader != $leader within 5s
+expect leaders = 2 and leader.term > $leader.term
+propose leader set x $leader
+stabilize
+expect leader.value(x) = $leader
+expect leader = $leader
+`)
+	require.Len(t, result.Differences, 1, "a value that looks like a variable is still text")
+	require.Equal(t, 12, result.Differences[0].Line)
+	require.ErrorIs(t, result.Differences[0].Err, script.ErrExpectation)
+
+	for _, line := range []string{"expect leader = $boss", "expect $boss.up", "reach It runs | $leader.up"} {
+		_, err := script.ParseCommand(line)
+		require.Error(t, err, line)
+	}
+}

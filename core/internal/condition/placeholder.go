@@ -14,7 +14,7 @@ func ParsePlaceholder(text string) (Placeholder, bool) {
 	if err != nil {
 		return Placeholder{}, false
 	}
-	p := parser{tokens: tokens}
+	p := parser{tokens: tokens, rename: sameName}
 	o, err := p.parseSubject()
 	return Placeholder{o}, err == nil && o.selector.kind != anyNode && p.peek().Kind == syntax.End
 }
