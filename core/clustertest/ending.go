@@ -46,7 +46,6 @@ func (c *Cluster) finishTest() {
 		c.t.Errorf("nothing was tested: %v; the clients of add-clients send only key-value commands", err)
 		return
 	}
-	c.finishMachine()
 	for _, gap := range c.incompleteChecks() {
 		c.t.Log("note: " + gap)
 	}

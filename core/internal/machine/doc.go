@@ -13,7 +13,7 @@
 //   - The model is the user's sequential specification, a porcupine.Model. To judge an answer is to check it against
 //     the model or, for a retry, against the first answer.
 //
-// checker.go observes the run. twins.go does the experiments, and sampling.go spaces them out for a large state.
-// model.go judges the answers, and requests.go adds sessions and retries to the run's requests. suspects.go screens
-// sequences of requests quickly, without a cluster. finding.go reports a fault.
+// checker.go observes the run, and twins.go does the experiments. model.go judges the answers, and requests.go adds
+// sessions and retries to the run's requests. suspects.go screens sequences of requests quickly, without a cluster.
+// finding.go reports a fault.
 package machine

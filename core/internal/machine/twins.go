@@ -14,14 +14,13 @@ import (
 
 // After each request, the reference takes a snapshot, and two new twins restore it: an empty machine, and a machine
 // that is one request behind. The twins then get the following requests, and must answer them as the nodes do.
-// A large state may be checked less often; see sampling.go.
 //
 // Different answers prove a fault, and so do different values of LastApplied or Spec.State. Different snapshots don't,
 // because they may contain a timestamp, a node's own statistics, or a map in random order. keepsLeftovers handles the
 // one exception.
 
-// twinRequestsMax is the number of requests after which a twin is dropped, unless it has the latest snapshot. This limit
-// keeps the work linear in the length of a run.
+// twinRequestsMax is the number of requests after which a twin is dropped. This limit keeps the work linear in the
+// length of a run.
 const twinRequestsMax = 16
 
 // twin is a machine that has restored a snapshot of the reference.
@@ -41,8 +40,7 @@ func (t twin) differs(format string, args ...any) finding {
 	return newFinding(FaultRestore, stateKept, "a machine at index %d restores the snapshot of index %d, and %s.", t.appliedBefore, t.index, what)
 }
 
-// experiment gives the last request of the log to the reference and the twins, and adds two twins unless the request
-// is skipped.
+// experiment gives the last request of the log to the reference and the twins, and adds two twins.
 func (m *Checker) experiment() finding {
 	position := len(m.log)
 	request := &m.log[position-1]
@@ -51,10 +49,10 @@ func (m *Checker) experiment() finding {
 	}
 	want := answer{response: request.response}
 	if got := applyTo(m.reference, *request); got != want {
-		return newFinding(FaultSnapshot, stateChanged, "a machine that applied every entry, and took %s, answers %q at index %d with %v, but a node answered %v.",
-			m.describeSnapshots(), request.text, request.index, got, want)
+		return newFinding(FaultSnapshot, stateChanged, "a machine that applied every entry, and took a snapshot after each, answers %q at index %d with %v, but a node answered %v.",
+			request.text, request.index, got, want)
 	}
-	isRetired := func(t twin) bool { return t.position+twinRequestsMax < position && t.position < m.sampler.position }
+	isRetired := func(t twin) bool { return t.position+twinRequestsMax < position }
 	var behind fsm.StateMachine // has applied all requests but the last
 	if len(m.twins) > 0 && isRetired(m.twins[0]) {
 		behind = m.twins[0].machine
@@ -65,31 +63,10 @@ func (m *Checker) experiment() finding {
 			return t.differs("answers %q at index %d with %v, but a machine that applied every entry answers %v", request.text, request.index, got, want)
 		}
 	}
-	if request.skipped {
-		return finding{}
+	request.state, request.snapshot = m.stateHash(m.reference), snapshotOf(m.reference)
+	if position > 1 {
+		m.log[position-2].snapshot = nil
 	}
-	return m.checkSnapshot(behind)
-}
-
-// describeSnapshots says which snapshots the reference has taken.
-func (m *Checker) describeSnapshots() string {
-	if slices.ContainsFunc(m.log, isSkipped) {
-		return "a snapshot after some"
-	}
-	return "a snapshot after each"
-}
-
-// checkSnapshot takes a snapshot of the reference, and restores it on two new twins, or on three after skipped requests.
-// behind is a spare machine that has applied all requests but the last, or nil.
-func (m *Checker) checkSnapshot(behind fsm.StateMachine) finding {
-	position, previous := len(m.log), m.sampler.position
-	request := &m.log[position-1]
-	if previous > 0 {
-		m.log[previous-1].snapshot = nil
-	}
-	state := m.stateOf(m.reference)
-	request.skipped, request.state, request.snapshot = false, hash(state), snapshotOf(m.reference)
-	m.sampler.position, m.sampler.stateBytes = position, max(len(state), len(request.snapshot))
 	if request.snapshot == nil { // Snapshot failed; the simulator reports the failure when a node needs a snapshot
 		m.uncompared = m.uncompared || m.State == nil
 		return finding{}
@@ -100,11 +77,7 @@ func (m *Checker) checkSnapshot(behind fsm.StateMachine) finding {
 	if behind == nil {
 		behind = m.replay(position - 1)
 	}
-	if f := m.addTwin(behind, m.log[position-2].index); f.fault != NoFault || previous == 0 || previous == position-1 {
-		return f
-	}
-	// Only a machine that is older than the skipped requests can show that Restore keeps what one of them removed.
-	return m.addTwin(m.replay(previous), m.log[previous-1].index)
+	return m.addTwin(behind, m.log[position-2].index)
 }
 
 // addTwin restores the latest snapshot on a machine that has applied the log up to the index appliedBefore, and
@@ -205,7 +178,7 @@ func (m *Checker) checkDeterminism(replays int) finding {
 		machine := m.Create()
 		for i, request := range m.log {
 			got, state := applyTo(machine, request), ""
-			if m.State != nil && got.failure == "" && !request.skipped {
+			if m.State != nil && got.failure == "" {
 				state = m.State(machine)
 			}
 			switch {
@@ -236,33 +209,29 @@ func (m *Checker) checkRepeatable(f finding) finding {
 	if f.fault != FaultSnapshot && f.fault != FaultRestore {
 		return finding{}
 	}
-	repeat := func() int {
-		at, _ := m.repeatExperiments(&Checker{Spec: m.Spec}, 0)
-		return at
-	}
-	if at := repeat(); at >= 0 && at == repeat() {
+	if at := m.repeatExperiments(); at >= 0 && at == m.repeatExperiments() {
 		return finding{}
 	}
 	return newFinding(FaultNotDeterministic, notDeterministic, "%s That doesn't happen every time, so the cause may be in Apply, Snapshot or Restore.", f.evidence)
 }
 
-// repeatExperiments does the experiments again in a new checker, but takes no snapshots before the position from.
-// It returns the index of the first input at which one fails and the finding, or -1.
-func (m *Checker) repeatExperiments(again *Checker, from int) (at int, f finding) {
+// repeatExperiments does all experiments again on new machines. It returns the index of the first input at which one
+// fails, or -1.
+func (m *Checker) repeatExperiments() int {
+	again := Checker{Spec: m.Spec}
 	for i, input := range m.inputs {
+		var f finding
 		if input.Read {
 			f = again.compareReads(input.Text)
 		} else {
-			request := m.log[len(again.log)]
-			request.skipped = request.skipped || len(again.log) < from
-			again.log = append(again.log, request)
+			again.log = append(again.log, m.log[len(again.log)])
 			f = again.experiment()
 		}
 		if f.fault != NoFault {
-			return i, f
+			return i
 		}
 	}
-	return -1, finding{}
+	return -1
 }
 
 // replay returns a new machine that has applied the log up to a position.
