@@ -63,8 +63,8 @@ type World struct {
 	// Model and Requests are set, the machines get no other requests, and Clients has no effect.
 	//
 	// The model is stepped through the requests in log order, and a read must match the state at some moment between
-	// its call and its return. No other orders are tried, so the result is never undecided. The model's Partition and
-	// DescribeState are used if you set them.
+	// its call and its return. No other orders are tried. The model's Partition and DescribeState are used if you
+	// set them.
 	//
 	// Result.Gaps counts the runs in which the model was skipped, wholly or in part. That happens in these cases:
 	//

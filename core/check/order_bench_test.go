@@ -1,0 +1,34 @@
+//go:build unix
+
+package check_test
+
+import (
+	"fmt"
+	"math"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/check"
+	"glassraft/tools/suite"
+)
+
+// BenchmarkTwentyClientsOnOneKey compares the time to check 20,000 operations with the time to check 2,000.
+func BenchmarkTwentyClientsOnOneKey(b *testing.B) {
+	checkOf := func(each int) func() {
+		checker := played(b, fmt.Sprintf(`add-nodes 3 voters=(1,2,3)
+campaign 1
+stabilize
+add-clients 20 keys=1 think-us=0 operations=%d
+run for 500ms
+crash 1
+`, each)+strings.Repeat("run for 1s\n", each/10))
+		require.Len(b, checker.Requests(math.MaxInt), 20*each)
+		return func() {
+			found, _ := checker.Linearizable(check.StepsAsked)
+			require.Empty(b, found)
+		}
+	}
+	suite.ReportRatio(b, "10x/1x", checkOf(100), checkOf(1000))
+}
