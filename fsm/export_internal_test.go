@@ -5,3 +5,12 @@ func (kv KV) WithoutBuffers() KV {
 	kv.appended = nil
 	return kv
 }
+
+// LegalVerbs returns the verbs as error messages list them.
+var LegalVerbs = legalVerbs
+
+// Operands reports which operands a verb takes after the key.
+func Operands(verb Verb) (old, value bool) {
+	rule, _ := syntaxOf(verb)
+	return rule.old, rule.value
+}
