@@ -108,11 +108,12 @@ func (w *walker) met(path string, a, b unsafe.Pointer, of reflect.Type) bool {
 		return false
 	}
 	w.twin[place{a, of}] = b
-	if a == b {
+	// Nothing changes what raft has queued; see TestQueuedMessagesNeverChange.
+	isQueued := of == reflect.TypeFor[raftpb.Message]() || of.Name() == "readIndexRequest"
+	if a == b && !isQueued {
 		w.report(path, "shares a %v", of)
-		return false
 	}
-	return true
+	return a != b
 }
 
 func (w *walker) walk(path string, a, b reflect.Value) {

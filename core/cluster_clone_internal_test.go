@@ -86,14 +86,6 @@ func TestComparisonFindsEachThingThatIsShared(t *testing.T) {
 			*raftField[[]*raftpb.Message](to.nodes[0], "msgs") = *raftField[[]*raftpb.Message](from.nodes[0], "msgs")
 		},
 			"msgs: shares its array"},
-		{"one unsent message", func(from, to *Cluster) {
-			(*raftField[[]*raftpb.Message](to.nodes[1], "msgs"))[0] = (*raftField[[]*raftpb.Message](from.nodes[1], "msgs"))[0]
-		},
-			"msgs[0]: shares a raftpb.Message"},
-		{"the entries of one", func(from, to *Cluster) {
-			(*raftField[[]*raftpb.Message](to.nodes[1], "msgs"))[0].Entries = (*raftField[[]*raftpb.Message](from.nodes[1], "msgs"))[0].Entries
-		},
-			"Entries: shares its array"},
 		{"a forwarded proposal of another copy", func(_, to *Cluster) {
 			to.nodes[1].forwarded[0].message = cloneMessage(to.nodes[1].forwarded[0].message)
 		}, "is another raftpb.Message in the copy than elsewhere"},

@@ -218,6 +218,36 @@ func TestRunThatChangesToACopyAtAnyMomentIsTheSame(t *testing.T) {
 	})
 }
 
+// Clones share the messages in raft's queues.
+func TestQueuedMessagesNeverChange(t *testing.T) {
+	t.Parallel()
+	suite.Check(t, func(t *rapid.T) {
+		options := cloneOptions(t)
+		if rapid.Bool().Draw(t, "shared") {
+			options = append(options, with(func(o *core.Options) { o.Breaks = core.BreaksOf(core.BreakMessagesShared) }))
+		}
+		w := cloneWorld(t, options)
+		queued := map[*raftpb.Message][]byte{}
+		for _, choice := range rapid.SliceOfN(rapid.Uint64(), eventsPerRun, eventsPerRun).Draw(t, "choices") {
+			for _, n := range w.C.Nodes() {
+				messages := n.Unsent()
+				if n.Up() {
+					n.Internals().KeepsRead(func(m *raftpb.Message) bool { messages = append(messages, m); return false })
+				}
+				for _, m := range messages {
+					if _, known := queued[m]; !known {
+						queued[m] = marshal(t, m)
+					}
+				}
+			}
+			w.chaos(choice)
+		}
+		for m, before := range queued {
+			require.Equal(t, before, marshal(t, m))
+		}
+	})
+}
+
 // all reports whether every situation has occurred.
 func (s situations) all() bool {
 	for _, what := range allSituations {

@@ -16,11 +16,12 @@ import (
 // Clone copies a RawNode and gives the copy another storage and logger. The library's API cannot do that: a node that
 // restarts from its storage loses its role, its votes, its followers' progress and its unsent messages.
 //
-// The copy shares entries, snapshots, hard states and contexts, because raft never writes to them. Messages are copied with
-// cloneMessage. Cloning writes nothing to the storage or the logger. It returns the error of [CheckLayout], if there is one.
-func Clone(
-	rn *raft.RawNode, storage raft.Storage, logger raft.Logger, cloneMessage func(*raftpb.Message) *raftpb.Message,
-) (*raft.RawNode, error) {
+// The copy shares entries, snapshots, hard states and contexts, because raft never writes to them. It also shares the
+// queued messages, of which there may be millions. raft writes to a message only before it queues it, so the caller must
+// copy one before another raft forwards it.
+//
+// Cloning writes nothing to the storage or the logger. It returns the error of [CheckLayout], if there is one.
+func Clone(rn *raft.RawNode, storage raft.Storage, logger raft.Logger) (*raft.RawNode, error) {
 	if errLayout != nil {
 		return nil, errLayout
 	}
@@ -45,12 +46,12 @@ func Clone(
 
 	softState := *from.prevSoftSt
 	to.prevSoftSt = &softState
-	to.stepsOnAdvance = cloneMessages(from.stepsOnAdvance, cloneMessage)
+	to.stepsOnAdvance = slices.Clone(from.stepsOnAdvance)
 
 	r.readStates = slices.Clone(r.readStates)
-	r.msgs = cloneMessages(r.msgs, cloneMessage)
-	r.msgsAfterAppend = cloneMessages(r.msgsAfterAppend, cloneMessage)
-	r.pendingReadIndexMessages = cloneMessages(r.pendingReadIndexMessages, cloneMessage)
+	r.msgs = slices.Clone(r.msgs)
+	r.msgsAfterAppend = slices.Clone(r.msgsAfterAppend)
+	r.pendingReadIndexMessages = slices.Clone(r.pendingReadIndexMessages)
 	copyTracker(&r.trk)
 	r.logger, log.logger, log.unstable.logger = logger, logger, logger
 	r.traceLogger = nil // copies are not traced
@@ -60,20 +61,7 @@ func Clone(
 
 	reads.acks = maps.Clone(reads.acks)
 	reads.unconfirmedReads = slices.Clone(reads.unconfirmedReads)
-	for i, read := range reads.unconfirmedReads {
-		reads.unconfirmedReads[i] = &readIndexRequest{req: cloneMessage(read.req), index: read.index}
-	}
 	return blank, nil
-}
-
-// cloneMessages copies a list of messages with clone. A nil list stays nil, because raft
-// distinguishes it from an empty one.
-func cloneMessages(list []*raftpb.Message, clone func(*raftpb.Message) *raftpb.Message) []*raftpb.Message {
-	copies := slices.Clone(list)
-	for i, m := range list {
-		copies[i] = clone(m)
-	}
-	return copies
 }
 
 // copyTracker replaces the tracker's maps and progress with copies. The library's

@@ -133,6 +133,6 @@ func TestNoAccessAfterALayoutChange(t *testing.T) {
 	errLayout = ErrLibraryChanged
 	_, err := NewAccessor(nil)
 	require.ErrorIs(t, err, ErrLibraryChanged)
-	_, err = Clone(nil, nil, nil, nil)
+	_, err = Clone(nil, nil, nil)
 	require.ErrorIs(t, err, ErrLibraryChanged)
 }

@@ -50,7 +50,7 @@ func wrap(t *testing.T, rn *raft.RawNode, store *memstore.Store) node {
 
 func (n node) clone() node {
 	store := n.store.Clone()
-	rn, err := raftstate.Clone(n.RawNode, store, discard, proto.CloneOf[*raftpb.Message])
+	rn, err := raftstate.Clone(n.RawNode, store, discard)
 	require.NoError(n.t, err)
 	return wrap(n.t, rn, store)
 }
