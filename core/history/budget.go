@@ -4,7 +4,6 @@ import (
 	"errors"
 
 	"glassraft/core"
-	"glassraft/core/internal/heap"
 	"glassraft/core/say"
 )
 
@@ -24,47 +23,61 @@ const (
 	// since then. In a long run, checkpoints are further apart, so the seek also costs a share of the path from Start.
 	seekCost        = 20_000
 	seekPathDivisor = 16
-	// Without a budget, the heap is checked whenever the size has grown by heapCheckInterval. Smaller histories than
-	// heapCheckFrom can't be what has filled it.
-	heapCheckFrom     = 100_000_000
-	heapCheckInterval = 20_000_000
+)
+
+// The size leaves out some memory, such as that of unsent messages, and stored runs rely on how it is counted. So a
+// history also watches the heap.
+const (
+	// heapCheckFrom is the size below which a history can't have taken much memory, whatever its events.
+	heapCheckFrom = 1_000_000
+	// heapBlameFrom is the size from which a full heap stops a run without a budget. A smaller one is more likely a
+	// test in a program that uses the memory for something else.
+	heapBlameFrom = 100_000_000
+	// unsentBytes is the share of the heap's limit for each message that waits inside a node. That allows 5.3 million by
+	// default, and leaves room to show the run. Release 1.6 could hold at most 4.8 million in a browser.
+	unsentBytes = 400
 )
 
 // ErrFull is returned, together with core.ErrLimit, if a history takes no new events.
 var ErrFull = errors.New(say.Text("the run is too large to continue"))
 
-// SetBudget makes Do refuse new events once Size has reached budget. Without a budget, Do refuses them only if the
-// program is about to run out of memory. A history never has more than EventsMax events.
+// SetBudget makes Do refuse new events once Size has reached budget. With or without a budget, Do refuses them if the
+// program is about to run out of memory, and a history never has more than EventsMax events.
 func (h *History) SetBudget(budget int64) { h.budget = budget }
 
 // Size returns a deterministic estimate of the time and memory that it takes to load the history. See Budget.
 func (h *History) Size() int64 { return h.tree[len(h.tree)-1].size }
 
-// checkRoom returns ErrFull if the history takes no new event.
-func (h *History) checkRoom() error {
-	var why say.Text
-	switch {
+// WhyFull returns the reason why Do would refuse a new event with ErrFull, or "" if there is room.
+func (h *History) WhyFull() say.Text {
+	switch unsentMax := h.heap.BytesMax() / unsentBytes; {
 	case h.Len() >= EventsMax:
-		why = say.Fill("it has {count} events", EventsMax)
+		return say.Fill("it has {count} events", EventsMax)
 	case h.budget > 0 && h.Size() >= h.budget:
-		why = "a larger one couldn’t be opened again"
-	case h.budget == 0 && h.isHeapFull():
-		why = say.Fill("it needs more than {size} MiB of memory (GOMEMLIMIT can allow more)", h.heapBytesMax>>20)
-	default:
-		return nil
+		return "a larger one couldn’t be opened again"
+	case uint64(h.unsentMessages()) > unsentMax:
+		return say.Fill("its nodes hold more than {count} unsent messages", unsentMax)
+	case (h.budget > 0 || h.Size() >= heapBlameFrom) && h.heap.IsStillFull():
+		return say.Fill("the program uses more than {size} MiB of memory (GOMEMLIMIT can allow more)", h.heap.BytesMax()>>20)
 	}
-	return say.Error("{name}: {value}", core.ErrLimit, say.Error("{failure}, because {reason}", ErrFull, why))
+	return ""
 }
 
-func (h *History) isHeapFull() bool {
-	if h.Size() < max(heapCheckFrom, h.heapCheckedAt+heapCheckInterval) {
-		return false
+// freeMemory collects the garbage if the heap is at its limit, and drops the checkpoints if that isn't enough.
+func (h *History) freeMemory() {
+	if h.Size() >= heapCheckFrom && h.heap.Check() {
+		clear(h.checkpoints)
 	}
-	if heap.IsFull(h.heapBytesMax) {
-		return true
+}
+
+// unsentMessages returns the number of messages that the nodes hold for their next Ready.
+func (h *History) unsentMessages() (count int) {
+	for _, n := range h.cluster.Nodes() {
+		if n.Up() {
+			count += n.Internals().UnsentMessages()
+		}
 	}
-	h.heapCheckedAt = h.Size()
-	return false
+	return count
 }
 
 // sizeOfSeek returns what it adds to the size if the next new event follows the current position.

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/core/internal/heap"
 )
 
 func TestOnlyNewEventsUseUpTheBudget(t *testing.T) {
@@ -50,16 +51,50 @@ func TestBranchesAndLongLinesAddToTheSize(t *testing.T) {
 	require.Greater(t, added(0, core.Read{Node: 1, Key: strings.Repeat("k", 200)}), int64(150*lineByteCost))
 }
 
-func TestWithoutABudgetOnlyAFullHeapStopsARun(t *testing.T) {
+// ballast keeps the heap above the limits of the tests' guards.
+var ballast = make([]byte, 1<<20)
+
+func TestAFullHeapCostsTheCheckpointsAndThenStopsARun(t *testing.T) {
 	t.Parallel()
-	h := applying(t)
-	tick := func() error { _, err := h.Do(core.Tick{Node: 1, Count: 1}); return err }
-	bytesMax := h.heapBytesMax
-	h.heapBytesMax = 1
-	require.NoError(t, tick(), "a small run isn't what has filled the heap")
-	h.tree[h.Len()].size = 10 * Budget
-	require.ErrorIs(t, tick(), ErrFull)
-	require.ErrorContains(t, tick(), "GOMEMLIMIT")
-	h.heapBytesMax = bytesMax
-	require.NoError(t, tick())
+	for name, row := range map[string]struct {
+		budget, size int64
+		stops        bool
+	}{
+		"a small test in a large program": {0, heapCheckFrom, false},
+		"a large test":                    {0, heapBlameFrom, true},
+		"a run with a budget":             {Budget, heapCheckFrom, true},
+	} {
+		h := applying(t)
+		tick := func() error { _, err := h.Do(core.Tick{Node: 1, Count: 1}); return err }
+		h.SetBudget(row.budget)
+		h.storeCheckpoint()
+		h.heap = heap.NewGuard(uint64(len(ballast)) / 2)
+		require.NoError(t, tick(), name)
+		require.NotEmpty(t, h.checkpoints, "a tiny run isn't what has filled the heap")
+		h.tree[h.Len()].size = row.size
+		require.NoError(t, tick(), name)
+		require.Empty(t, h.checkpoints, name)
+		if !row.stops {
+			require.NoError(t, tick(), name)
+			continue
+		}
+		require.ErrorIs(t, tick(), ErrFull, name)
+		require.ErrorContains(t, tick(), "the program uses more than 0 MiB of memory (GOMEMLIMIT", name)
+	}
+}
+
+func TestTooManyUnsentMessagesStopOnlyTheirBranch(t *testing.T) {
+	t.Parallel()
+	h, err := New(core.Defaults(), nil)
+	require.NoError(t, err)
+	h.heap = heap.NewGuard(100 * unsentBytes)
+	_, err = h.Do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}})
+	for err == nil && h.Len() < 100 {
+		_, err = h.Do(core.Campaign{Node: 2})
+	}
+	require.ErrorIs(t, err, ErrFull)
+	require.ErrorContains(t, err, "more than 100 unsent messages")
+	require.NoError(t, h.Back())
+	_, err = h.Do(core.Crash{Node: 2})
+	require.NoError(t, err)
 }

@@ -13,7 +13,7 @@ import (
 const (
 	effectCost   = 100
 	entryCost    = 20     // for an entry that is written or applied, or a link that is cut
-	unsentCost   = 2000   // for copying a message that raft has queued for its next Ready
+	unsentCost   = 2000   // in a copy, for each message that raft has queued for its next Ready
 	branchCost   = 20     // for each comparison in findChild
 	keyCost      = 500    // for copying a key of a state machine
 	memberCost   = 1000   // for each member that a restarted raft adds to its configuration
@@ -39,12 +39,9 @@ func (h *History) chargeEvent() {
 // chargeCopy adds the cost of copying the cluster to or from a checkpoint.
 func (h *History) chargeCopy() { h.cost += h.costOfCopy() }
 
-func (h *History) costOfCopy() (cost int64) {
+func (h *History) costOfCopy() int64 {
+	cost := unsentCost * int64(h.unsentMessages())
 	for _, n := range h.cluster.Nodes() {
-		if n.Up() {
-			atOnce, afterWrite, _ := n.Internals().Unsent()
-			cost += unsentCost * int64(len(atOnce)+len(afterWrite))
-		}
 		if kv, is := n.Machine().(*fsm.KV); is {
 			cost += keyCost * int64(kv.Len())
 		}
