@@ -85,7 +85,7 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 	var settings table.Settings
 	flags.StringVar(&settings.NameColumn, "name-column", "", "the `column` with the students' names in a spreadsheet of submissions. Give its header or letter, or two columns as in B+C")
 	flags.StringVar(&settings.IDColumn, "id-column", "", "the `column` with the students' IDs or email addresses in a spreadsheet of submissions")
-	flags.StringVar(&settings.Encoding, "encoding", "", "the `encoding` of files that are neither UTF-8 nor marked as UTF-16, such as windows-1252, gbk or shift_jis")
+	flags.StringVar(&settings.Encoding, "encoding", "", "the `encoding` of files that are neither UTF-8 nor marked as UTF-16, such as windows-1252, gb18030 or shift_jis")
 	return func(ctx context.Context, results []string, stdout, stderr io.Writer) error {
 		if len(results) == 0 {
 			return cli.UsageError("no results: want files, folders or links, or - for standard input")

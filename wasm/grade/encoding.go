@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/htmlindex"
+	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/unicode"
 
 	"glassraft/core/say"
@@ -18,8 +19,18 @@ import (
 
 var errEncoding = say.Error("it is neither UTF-8 nor marked as UTF-16; save it as CSV UTF-8, or choose its encoding")
 
+// encodingCalled looks up an encoding. Like a browser, it reads GBK as its superset GB18030, which also has the rare
+// characters that occur in names.
+func encodingCalled(name string) (encoding.Encoding, error) {
+	e, err := htmlindex.Get(name)
+	if e == simplifiedchinese.GBK {
+		return simplifiedchinese.GB18030, nil
+	}
+	return e, err
+}
+
 func validateEncoding(name string) error {
-	if _, err := htmlindex.Get(name); name != "" && err != nil {
+	if _, err := encodingCalled(name); name != "" && err != nil {
 		return say.Error("{name} is not a known encoding; try one of {encodings}", clean(name, nameLengthMax), strings.Join(table.EncodingNames(), ", "))
 	}
 	return nil
@@ -57,7 +68,7 @@ func (r *reader) decode(name string, content []byte) (string, error) {
 // fromChosenEncoding decodes a text that isn't Unicode. Until the teacher has chosen an encoding, it replaces the bytes
 // that aren't UTF-8 with U+FFFD.
 func (r *reader) fromChosenEncoding(text string) string {
-	if e, err := htmlindex.Get(r.Encoding); err == nil {
+	if e, err := encodingCalled(r.Encoding); err == nil {
 		text, _ = e.NewDecoder().String(text) // A decoder replaces what it can't read.
 	}
 	return validUTF8(text)
@@ -77,7 +88,7 @@ func (r *reader) noteEncoding(name string) {
 
 // encodingOf returns the encoding from which decode reads a file. It writes no byte order mark.
 func (r *reader) encodingOf(content []byte) encoding.Encoding {
-	chosen, err := htmlindex.Get(r.Encoding)
+	chosen, err := encodingCalled(r.Encoding)
 	switch {
 	case bytes.HasPrefix(content, []byte("\xff\xfe")):
 		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
@@ -87,4 +98,16 @@ func (r *reader) encodingOf(content []byte) encoding.Encoding {
 		return encoding.Nop
 	}
 	return chosen
+}
+
+// withoutByteOrderMarks returns a file's content from where the text that decode returns begins.
+func withoutByteOrderMarks(content []byte) []byte {
+	mark := []byte("\ufeff")
+	if bytes.HasPrefix(content, []byte("\xff\xfe")) || bytes.HasPrefix(content, []byte("\xfe\xff")) {
+		mark = content[:2]
+	}
+	for bytes.HasPrefix(content, mark) {
+		content = content[len(mark):]
+	}
+	return content
 }

@@ -69,6 +69,10 @@ func TestAWrongEncodingDamagesNoClassList(t *testing.T) {
 	for _, encoding := range []string{"utf-8", "gbk"} {
 		settings := table.Settings{Fills: []table.Fill{{Column: "HW", Points: "5"}}, Encoding: encoding}
 		book, _ := bookWith(t, settings, "Name,HW\nKim Zo\xeb,\nSam Roe,\n", solvedBy(t, "a", "Sam Roe")...)
+		require.Equal(t, "Name,HW\nKim Zo\xeb,\nSam Roe,5\n", string(book.Filled.Content), encoding)
+		require.Contains(t, book.Filled.Warnings[1], "can't be read in the chosen encoding", encoding)
+
+		book, _ = bookWith(t, settings, "Name|Remark|HW\nKim Zo\xeb||\nSam Roe|\xff|\n", solvedBy(t, "a", "Sam Roe")...)
 		require.Contains(t, book.Filled.Problem, "choose another encoding", encoding)
 		require.Empty(t, book.Filled.Content)
 	}
@@ -111,4 +115,43 @@ func FuzzEncoding(f *testing.F) {
 	}
 	address := linkTo(f, resultOf(homework(f), "", best))
 	f.Fuzz(func(t *testing.T, name string) { requireSoundTable(t, "a.csv", "name,link\n"+name+","+address) })
+}
+
+func TestFillingKeepsTheBytesOfEveryName(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct{ encoding, bytes, want string }{
+		"one of two codes in Big5":      {"big5", "\xb3\xaf\xb4\x40", "陳婷"},
+		"one of two codes in Shift JIS": {"shift_jis", "\xfb\xfc\x8b\xb4", "髙橋"},
+		"four bytes in GB18030":         {"gb18030", "\xc1\xf5\x95\x32\x82\x36", "刘𠀀"},
+		"four bytes in GBK":             {"gbk", "\xc1\xf5\x95\x32\x82\x36", "刘𠀀"},
+		"another name for GBK":          {"gb2312", "\xc1\xf5\x95\x32\x82\x36", "刘𠀀"},
+		"a user-defined character":      {"shift_jis", "\x8b\xb4\xf0\x80", "橋\ufffd"},
+	} {
+		class := "Name,ID,HW,Again\r\n" + row.bytes + ",41001,$," + row.bytes + "\r\n" + row.bytes + ",41002,$"
+		settings := table.Settings{Fills: []table.Fill{{Column: "HW", Points: "5"}}, Encoding: row.encoding}
+		book, _ := bookWith(t, settings, strings.ReplaceAll(class, "$", "-"), solvedBy(t, "41001.txt", "", "41002.txt", "")...)
+		require.Equal(t, row.want, book.Students[0].Who, name)
+		require.Equal(t, strings.ReplaceAll(class, "$", "5"), string(book.Filled.Content), name)
+	}
+}
+
+func FuzzFillingKeepsOtherBytes(f *testing.F) {
+	encodings := append(table.EncodingNames(), "utf-8", "euc-jp")
+	for i := range encodings {
+		f.Add(uint8(i), "\xfb\xfc\x81\x30\x81\xeb")
+		f.Add(uint8(i), "\x88\x62\x80\xff\xa1")
+	}
+	uploads := solvedBy(f, "41001.txt", "")
+	f.Fuzz(func(t *testing.T, choice uint8, remark string) {
+		encoding := encodings[int(choice)%len(encodings)]
+		if strings.HasPrefix(encoding, "utf-16") || strings.ContainsAny(remark, "\x00\r\n\t,;|\"<") {
+			t.Skip("that changes the table")
+		}
+		before, after := "ID,Remark,HW,Other\n41001,"+remark+",", ","+remark
+		settings := table.Settings{Fills: []table.Fill{{Column: "C:C", Points: "5"}}, Encoding: encoding}
+		book, _ := bookWith(t, settings, before+after, uploads...)
+		if book.Filled.Problem == "" || strings.Contains(book.Filled.Problem, "encoding") {
+			require.Equal(t, before+"5"+after, string(book.Filled.Content))
+		}
+	})
 }

@@ -1,12 +1,12 @@
 package grade
 
 import (
-	"bytes"
 	"cmp"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
 
@@ -45,40 +45,51 @@ func (k *classList) rewrite(filled *table.Filled, columns []int, edits []edit) (
 		return nil
 	}
 	filled.Name = stem + cmp.Or(extension, ".csv")
-	filled.Content, err = k.original.encode(k.original.splice(edits))
+	if !isUnicode(k.original.content) && strings.ContainsRune(k.original.text, utf8.RuneError) {
+		if k.original.separator == '|' { // Only this separator can be lost as the second byte of a character.
+			return errUndecodable
+		}
+		filled.Warnings = append(filled.Warnings, say.Text("Some characters in your class list can't be read in the chosen encoding. They stay as they are."))
+	}
+	filled.Content, err = k.original.splice(edits)
 	return err
 }
 
-// splice returns the file's text with edits applied. The edits must be sorted.
-func (o originalCSV) splice(edits []edit) string {
-	var b strings.Builder
-	copied := 0
+// splice returns the file with edits applied, which must be sorted. It copies all other bytes instead of encoding the
+// text again, because an encoding can have two codes for one character.
+func (o originalCSV) splice(edits []edit) ([]byte, error) {
+	decoder, encoder := o.encoding.NewDecoder(), o.encoding.NewEncoder()
+	rest, textOffset := withoutByteOrderMarks(o.content), 0
+	spliced := slices.Clone(o.content[:len(o.content)-len(rest)])
+	// takeUpTo removes the bytes from rest that encode the text before an offset, and returns them.
+	takeUpTo := func(end int) (taken []byte, ok bool) {
+		decoded := make([]byte, end-textOffset)
+		written, count, _ := decoder.Transform(decoded, rest, true) // It stops when decoded is full.
+		ok = string(decoded[:written]) == o.text[textOffset:end]
+		taken, rest, textOffset = rest[:count], rest[count:], end
+		return taken, ok
+	}
 	for cell := range cellsOf(o.text[o.start:], o.separator) {
 		text, count := o.textFor(cell, edits)
 		if count == 0 {
 			continue
 		}
-		kept := cell.end
+		keptEnd := cell.end
 		if edits[0].column == cell.column {
-			kept = cell.start
+			keptEnd = cell.start
 		}
-		b.WriteString(o.text[copied:o.start+kept] + text)
-		copied, edits = o.start+cell.end, edits[count:]
+		kept, hasStart := takeUpTo(o.start + keptEnd)
+		_, hasEnd := takeUpTo(o.start + cell.end)
+		encoded, err := encoder.Bytes([]byte(text))
+		if !hasStart || !hasEnd || err != nil {
+			return nil, errUndecodable
+		}
+		spliced, edits = append(append(spliced, kept...), encoded...), edits[count:]
 	}
-	return b.String() + o.text[copied:]
+	return append(spliced, rest...), nil
 }
 
-// encode returns the file with another text, but the same encoding, byte order mark and padding. It fails if that would
-// also change characters that weren't edited.
-func (o originalCSV) encode(text string) ([]byte, error) {
-	old, oldErr := o.encoding.NewEncoder().Bytes([]byte(o.text))
-	edited, err := o.encoding.NewEncoder().Bytes([]byte(text))
-	before, after, found := bytes.Cut(o.content, old)
-	if oldErr != nil || err != nil || !found {
-		return nil, say.Error("the class list has characters that its encoding lacks; choose another encoding, or save it as CSV UTF-8")
-	}
-	return slices.Concat(before, edited, after), nil
-}
+var errUndecodable = say.Error("the class list has characters that its encoding lacks; choose another encoding, or save it as CSV UTF-8")
 
 // textFor returns the text to write at a cell, and how many of the leading edits it covers. At the end of a short row,
 // the text includes edits to the missing cells, with their separators.

@@ -37,7 +37,7 @@ type Encoding struct {
 var Encodings = []Encoding{
 	{"windows-1252", "Western European"}, {"macintosh", "Western European, Mac"}, {"windows-1250", "Central European"},
 	{"windows-1257", "Baltic"}, {"windows-1251", "Cyrillic"}, {"ibm866", "Cyrillic, DOS"}, {"windows-1253", "Greek"},
-	{"windows-1254", "Turkish"}, {"windows-1255", "Hebrew"}, {"windows-1256", "Arabic"}, {"gbk", "Simplified Chinese"},
+	{"windows-1254", "Turkish"}, {"windows-1255", "Hebrew"}, {"windows-1256", "Arabic"}, {"gb18030", "Simplified Chinese"},
 	{"big5", "Traditional Chinese"}, {"shift_jis", "Japanese"}, {"euc-kr", "Korean"}, {"utf-16le", "Unicode"},
 	{"utf-16be", "Unicode"},
 }
