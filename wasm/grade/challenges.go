@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 
@@ -27,6 +28,7 @@ type challengeSet struct {
 type knownChallenge struct {
 	*parsedScript
 	source     say.Text
+	original   *knownChallenge // an earlier challenge of the teacher's that this one is a copy of, and that counts instead
 	ofCourse   bool
 	challenge  *challenge.Challenge // for a course challenge, nil until a result needs it
 	playerText string               // caches challenge.Text
@@ -111,14 +113,14 @@ func (s *challengeSet) addScript(source, text string) error {
 		return err
 	case parsed.result != nil:
 		return say.Error("it is a result, and its copy of the challenge may be altered; give your own file or link")
-	case s.hasOwnCopyOf(parsed):
-		return nil
 	}
-	c, err := challenge.Parse(text)
-	if err != nil {
-		return err
+	k := &knownChallenge{parsedScript: parsed, source: source, original: s.ownCopyOf(parsed)}
+	if k.original == nil {
+		if k.challenge, err = challenge.Parse(text); err != nil {
+			return err
+		}
 	}
-	s.list = append(s.list, &knownChallenge{parsedScript: parsed, source: source, challenge: c})
+	s.list = append(s.list, k)
 	return nil
 }
 
@@ -130,7 +132,7 @@ func (s *challengeSet) addCourse(scripts []string) {
 			panic("invariant: the course's challenges can be parsed: " + err.Error())
 		}
 		if !slices.ContainsFunc(s.list, func(k *knownChallenge) bool { return !k.ofCourse && k.HasTitleOf(parsed.Definition) }) {
-			k := &knownChallenge{parsedScript: parsed, source: "the course", ofCourse: true}
+			k := &knownChallenge{parsedScript: parsed, source: "the course", ofCourse: true, original: s.ownCopyOf(parsed)}
 			s.list = append(s.list, k)
 		}
 	}
@@ -138,11 +140,25 @@ func (s *challengeSet) addCourse(scripts []string) {
 
 func (s *challengeSet) hasOwn() bool { return len(s.list) > 0 && !s.list[0].ofCourse }
 
-// hasOwnCopyOf reports whether the teacher has already given the same challenge, with the same title.
-func (s *challengeSet) hasOwnCopyOf(parsed *parsedScript) bool {
-	return slices.ContainsFunc(s.list, func(k *knownChallenge) bool {
-		return !k.ofCourse && k.SameAs(parsed.Definition) && k.HasTitleOf(parsed.Definition)
-	})
+// ownCopyOf returns the first of the teacher's challenges that is the same as a script, whatever its title, or nil.
+func (s *challengeSet) ownCopyOf(parsed *parsedScript) *knownChallenge {
+	for _, k := range s.list {
+		if !k.ofCourse && k.SameAs(parsed.Definition) {
+			return k
+		}
+	}
+	return nil
+}
+
+// describeCopies says which of the teacher's challenges count as one although their titles differ.
+func (s *challengeSet) describeCopies() (notes []string) {
+	for _, k := range s.list {
+		if !k.ofCourse && k.original != nil && !k.HasTitleOf(k.original.Definition) {
+			notes = append(notes, say.Fill("“{title}” from {source} is the same challenge as “{other}”, so they count as one.",
+				k.title, clean(k.source, sourceLengthMax), k.original.title))
+		}
+	}
+	return notes
 }
 
 // find returns the challenge that a script is a copy of, or nil.
@@ -155,7 +171,7 @@ func (s *challengeSet) find(parsed *parsedScript) (k *knownChallenge, altered bo
 	if i < 0 {
 		return nil, false
 	}
-	k = s.list[i]
+	k = cmp.Or(s.list[i].original, s.list[i])
 	k.load()
 	return k, !parsed.SameAs(k.Definition)
 }
@@ -172,7 +188,8 @@ func (k *knownChallenge) load() {
 
 // label returns a challenge's title, and its code if the teacher has given two with that title.
 func (s *challengeSet) label(k *knownChallenge) string {
-	if slices.ContainsFunc(s.list, func(other *knownChallenge) bool { return other != k && other.HasTitleOf(k.Definition) }) {
+	isNamesake := func(other *knownChallenge) bool { return other.HasTitleOf(k.Definition) && !other.SameAs(k.Definition) }
+	if slices.ContainsFunc(s.list, isNamesake) {
 		return k.title + " (" + k.Code() + ")"
 	}
 	return k.title

@@ -53,6 +53,9 @@ func Grade(in Input) (*table.Table, error) {
 		return nil, err
 	}
 	r := newReader(in.Settings)
+	for _, note := range set.describeCopies() {
+		r.note(table.AboutChallenges, false, note)
+	}
 	submissions := slices.DeleteFunc(r.collectAll(in.Results), set.isTeachersFile)
 	if err := r.checkChoices(); err != nil {
 		return nil, err

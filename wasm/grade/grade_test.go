@@ -310,3 +310,25 @@ func BenchmarkAThousandUploads(b *testing.B) {
 		require.Equal(b, "1000 students: 0 without a result, 0 to check, 0 results match nobody", book.Summary())
 	}
 }
+
+func TestCopiesOfAChallengeAreOneAssignment(t *testing.T) {
+	t.Parallel()
+	first, renamed := homework(t), homework(t, "quiet", "loud")
+	for name, in := range map[string]grade.Input{
+		"two files":              {Challenges: files("h", first, "i", renamed)},
+		"a copy of the course's": {Challenges: files("h", first), Course: []string{renamed}},
+	} {
+		in.Class = files("class.csv", "Name\nAnn Lee\nSam Roe\nLi Chen\n")
+		altered := homework(t, "quiet", "loud", "12", "99")
+		in.Results = files("a", resultOf(first, "Ann Lee", best), "b", resultOf(renamed, "Sam Roe", best), "c", resultOf(altered, "Li Chen", best))
+		got, err := grade.Grade(in)
+		require.NoError(t, err)
+		require.Equal(t, []string{"Homework: a quiet election"}, got.Gradebook.Challenges, name)
+		require.Equal(t, []int{0, 1}, credited(got.Gradebook), name)
+		require.Equal(t, "its budget", got.Rows[2].Differences, name)
+		require.Len(t, got.Challenges, 1, name)
+		if in.Course == nil {
+			require.Equal(t, "“Homework: a loud election” from i is the same challenge as “Homework: a quiet election”, so they count as one.", got.Notes[0].Text)
+		}
+	}
+}

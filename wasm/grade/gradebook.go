@@ -50,7 +50,7 @@ func (r *reader) makeGradebook(k *roster, set *challengeSet, submissions []check
 	}
 	book := &table.Gradebook{Columns: k.offerGradeColumns()}
 	for _, c := range set.list {
-		if c.ofCourse {
+		if c.ofCourse || c.original != nil {
 			continue
 		}
 		a := assignment{knownChallenge: c, heading: set.label(c), points: 1, column: -1}

@@ -67,4 +67,5 @@ const (
 	AboutEncoding
 	AboutClass
 	AboutAssigned
+	AboutChallenges
 )
