@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 	"unicode"
-
-	"glassraft/core/say"
 )
 
 // This file looks for signs that a match is wrong. For example, somebody who is not in the class list can have the same
@@ -75,9 +73,9 @@ func shareAlphabet(a, b string) bool {
 	return false
 }
 
-// describeLongerID returns a warning if a clue is only part of a longer login or email address. A domain after the clue
+// describeLongerID returns a doubt if a clue is only part of a longer login or email address. A domain after the clue
 // is accepted if the class list has no email address for the student.
-func (r *roster) describeLongerID(c clue) string {
+func (r *roster) describeLongerID(c clue) doubt {
 	before, after, _ := strings.Cut(extensions.ReplaceAllString(c.context, " "), c.text)
 	start, end := idStart.FindString(before), idEnd.FindString(after)
 	hasDomain := strings.HasPrefix(end, "@")
@@ -85,7 +83,7 @@ func (r *roster) describeLongerID(c clue) string {
 		end = ""
 	}
 	if start+end == "" || c.kind == kindNumber && !hasDomain {
-		return ""
+		return noDoubt
 	}
 	return describePartialMatch(start + c.text + end)
 }
@@ -115,10 +113,10 @@ func shapeOf(id string) string {
 	return cmp.Or(strings.Join(letters, "."), strings.Repeat("0", len(strings.TrimLeft(id, "#'"))))
 }
 
-func describePartialMatch(whole string) string {
-	return say.Fill("It was matched only by a part of “{id}”.", quoted(whole))
+func describePartialMatch(whole string) doubt {
+	return newDoubt("It was matched only by a part of “{id}”.", quoted(whole))
 }
 
-func describeUnlistedID(name, id string) string {
-	return say.Fill("It was matched only by the name “{name}”: the class list doesn't have {id}.", quoted(name), quoted(id))
+func describeUnlistedID(name, id string) doubt {
+	return newDoubt("It was matched only by the name “{name}”: the class list doesn't have {id}.", quoted(name), quoted(id))
 }

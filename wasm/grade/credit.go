@@ -13,7 +13,7 @@ import (
 func (r *roster) credit(v evidence, students []int) match {
 	fitting := slices.DeleteFunc(slices.Clone(v.all), func(c clue) bool { return !overlap(c.students, students) })
 	first := fitting[0]
-	m := match{students: students, others: first.otherStudents, mainClue: first, isCertain: first.isGroup() || r.isCertain(v, students)}
+	m := match{students: students, others: first.otherStudents, mainClue: first, isCertain: r.isCertain(v, students)}
 	for _, c := range v.all {
 		switch fits := overlap(c.students, students); {
 		case fits && c.origin == first.origin:
@@ -21,11 +21,19 @@ func (r *roster) credit(v evidence, students []int) match {
 			m.addDoubt(c.conflict)
 		case !fits && (first.mayNameTutor() || !c.mayFitByChance(first)):
 			m.addDisagreement(c)
+			if slices.ContainsFunc(fitting, c.isNamedWith) {
+				m.addPartner(c)
+			}
 		}
 	}
-	if first.isGroup() {
+	switch {
+	case first.isGroup() && first.origin == originLMS:
+		m.isCertain = true
 		m.remarks = append(m.remarks, say.Fill("It counts for each member of “{group}”.", quoted(first.text)))
-	} else {
+	case first.isGroup(): // The student may work alone, and only mention their tutorial group.
+		m.isCertain = false
+		m.addDoubt(newDoubt("It names “{group}”, but may not be the work of all members.", quoted(first.text)))
+	default:
 		m.doubtMatchingClues(fitting)
 		m.doubtNickname(v, fitting)
 		m.doubtUnreadableName(fitting)
@@ -45,8 +53,8 @@ func (r *roster) isCertain(v evidence, students []int) bool {
 	hasListedID := !isForeignID && overlap(students, union(r.byID.find(idKeys(student{ids: v.student.ids})...), r.byNumber[v.student.number]))
 	return slices.ContainsFunc(v.external, func(c clue) bool {
 		mayFitByChance := c.kind == kindName || c.kind == kindNumber && isForeignID
-		isUploader := c.origin == originLMS && !mayFitByChance && (c.doubt == "" || hasListedID)
-		return (isUploader || c.hasMail) && c.conflict == "" && slices.Equal(c.students, students)
+		isUploader := c.origin == originLMS && !mayFitByChance && (c.doubt == noDoubt || hasListedID)
+		return (isUploader || c.hasMail) && c.conflict == noDoubt && slices.Equal(c.students, students)
 	})
 }
 
@@ -57,7 +65,7 @@ func (m *match) doubtNickname(v evidence, clues []clue) {
 	isLoneWord := !slices.ContainsFunc(clues, func(c clue) bool { return !c.mayBeWord })
 	isTyped := slices.Contains(words(v.typedName()), strings.Join(words(first.text), ""))
 	if isLoneWord && (isTyped || capitalised.MatchString(first.text)) {
-		m.addDoubt(say.Fill("“{name}” is this student's login, but may be a classmate's nickname.", quoted(first.text)))
+		m.addDoubt(newDoubt("“{name}” is this student's login, but may be a classmate's nickname.", quoted(first.text)))
 	}
 }
 
@@ -65,7 +73,7 @@ func (m *match) doubtNickname(v evidence, clues []clue) {
 func (m *match) doubtUnreadableName(clues []clue) {
 	hasID := slices.ContainsFunc(clues, func(c clue) bool { return c.hasID || c.hasMail })
 	if !hasID && strings.ContainsRune(clues[0].text+clues[0].context, utf8.RuneError) {
-		m.addDoubt(say.Text("Part of its name can't be read."))
+		m.addDoubt(newDoubt("Part of its name can't be read."))
 		m.isCertain = false
 	}
 }
@@ -77,23 +85,23 @@ var capitalised = regexp.MustCompile(`^\p{Lu}\p{Ll}+$`)
 func (m *match) doubtMatchingClues(clues []clue) {
 	first := clues[0]
 	detail := slices.MinFunc(clues, func(a, b clue) int { return len(a.students) - len(b.students) })
-	isWholeID := detail.kind != kindName && !detail.isWeakNumber() && detail.conflict == ""
+	isWholeID := detail.kind != kindName && !detail.isWeakNumber() && detail.conflict == noDoubt
 	for i, c := range clues {
 		mayNameUploader := i == 0 || first.mayNameTutor() && c.origin != first.origin && c.origin != originTypedName
 		hasID := isWholeID && detail.origin == c.origin
 		if c.fitsNamesakes() && mayNameUploader && !hasID {
 			m.others = union(m.others, c.students)
-			doubt := say.Fill("“{name}” fits several students, and only “{detail}” tells them apart.", quoted(c.text), quoted(detail.text))
+			d := newDoubt("“{name}” fits several students, and only “{detail}” tells them apart.", quoted(c.text), quoted(detail.text))
 			containsWholeName := detail.kind == kindName && strings.Contains(c.text, detail.text)
 			if containsWholeName {
-				doubt = say.Fill("“{name}” also fits another student, who may be a partner.", quoted(c.text))
+				d = newDoubt("“{name}” also fits another student, who may be a partner.", quoted(c.text))
 			}
-			m.addDoubt(doubt)
+			m.addDoubt(d)
 		}
 	}
-	confirms := func(c clue) bool { return c.doubt == "" || c.origin != originTypedName && c.text != first.text }
+	confirms := func(c clue) bool { return c.doubt == noDoubt || c.origin != originTypedName && c.text != first.text }
 	isConfirmed := first.kind != kindSender && slices.ContainsFunc(clues, confirms)
-	if !isConfirmed && first.doubt != sharedName {
+	if !isConfirmed && first.doubt.reason != sharedName {
 		m.addDoubt(first.doubt)
 	}
 }
@@ -109,7 +117,7 @@ func (r *roster) doubtPath(m *match, v evidence) {
 	isLoneLogin := m.mainClue.mayBeWord && v.hasOneClue()
 	if isLoneLogin && len(named) > 0 && !overlap(named, m.students) {
 		m.others = union(m.others, named)
-		m.addDoubt(say.Fill("“{name}” fits several students.", quoted(m.mainClue.text)))
+		m.addDoubt(newDoubt("“{name}” fits several students.", quoted(m.mainClue.text)))
 	}
 	hasBetterClue := slices.ContainsFunc(v.all, func(c clue) bool { return c.kind != kindName || c.isWholeText() })
 	switch id := r.unlistedID(m.mainClue, m.students[0]); {
@@ -124,8 +132,8 @@ func (r *roster) doubtPath(m *match, v evidence) {
 // or an email address identifies the student, the typed name is doubted only if it suggests a classmate.
 func (r *roster) doubtStatedNames(m *match, v evidence) {
 	isKnownByLogin := m.mainClue.kind == kindLogin && m.mainClue.text == v.unlistedSender.text
-	if v.unlistedSender.doubt != "" && !isKnownByLogin {
-		m.addDoubt(say.Fill("It came from “{name}”, who is not in the class list.", quoted(v.unlistedSender.text)))
+	if v.unlistedSender.doubt != noDoubt && !isKnownByLogin {
+		m.addDoubt(newDoubt("It came from “{name}”, who is not in the class list.", quoted(v.unlistedSender.text)))
 	}
 	name := v.typedName()
 	fitsListed := slices.ContainsFunc(m.students, func(i int) bool { return r.students[i].mayBeCalled(name) })
@@ -144,7 +152,7 @@ func (r *roster) doubtStatedNames(m *match, v evidence) {
 	case len(v.group) > 1 && !v.typedNameDiffers():
 		m.others = nil // The typed name is that of a member of the group.
 	case namesOther || isOdd:
-		m.addDoubt(describeTypedName(name))
+		m.addDoubt(newDoubt(namesAnother, quoted(name)))
 	}
 }
 
@@ -156,8 +164,15 @@ func (m *match) addDisagreement(c clue) {
 	}
 }
 
-func describePartner(c clue) string {
-	return say.Fill("It also names “{name}”, which may be a partner.", quoted(c.text))
+// addPartner suggests the student whom a clue names, unless it fits several or may fit by chance.
+func (m *match) addPartner(c clue) {
+	if len(c.students) == 1 && !c.isWeakNumber() {
+		m.partners = union(m.partners, c.students)
+	}
+}
+
+func describePartner(c clue) doubt {
+	return newDoubt("It also names “{name}”, which may be a partner.", quoted(c.text))
 }
 
 func basisOf(c clue) basis {

@@ -209,9 +209,9 @@ func (sub submission) typedNameDiffers() bool {
 
 func describeGroupSize(size int) string { return say.Fill("Handed in by a group of {size}.", size) }
 
-func describeTypedName(name string) string {
-	return say.Fill("The result names “{name}”.", quoted(name))
-}
+const namesAnother say.Text = "The result names “{name}”."
+
+func describeTypedName(name string) string { return say.Fill(namesAnother, quoted(name)) }
 
 func describeAlteration(differences string) string {
 	return say.Fill("The challenge was altered: it differs in {differences}.", differences)

@@ -67,7 +67,7 @@ func (r *reader) makeGradebook(k *roster, set *challengeSet, submissions []check
 	}
 	g.askAboutTeamMates()
 	for i := range submissions {
-		listUpload(book, &submissions[i])
+		g.listUpload(book, &submissions[i])
 	}
 	for i := range k.students {
 		book.Students = append(book.Students, g.grade(i))
@@ -108,7 +108,7 @@ func (g *gradebook) handIn(r *checked) {
 
 // listUpload adds a submission to book.Uploads, where the teacher can reassign it, and to book.Unmatched if it has no
 // student, not even a likely one.
-func listUpload(book *table.Gradebook, r *checked) {
+func (g *gradebook) listUpload(book *table.Gradebook, r *checked) {
 	m, source := r.match, clean(r.key, sourceLengthMax)
 	why := say.Sentences(m.notes()...)
 	switch {
@@ -120,10 +120,11 @@ func listUpload(book *table.Gradebook, r *checked) {
 	if len(m.students)+len(m.likely) == 0 {
 		book.Unmatched = append(book.Unmatched, table.Unmatched{Who: r.row.Who, Source: source, Why: why})
 	}
-	if len(r.teamMates) > 0 {
+	likely := slices.Concat(m.likely, g.partnersToAskAbout(r))
+	if teamMates := without(r.teamMates, likely); len(teamMates) > 0 && !m.isAnswer {
+		likely = append(likely, teamMates...)
 		why = say.Sentences(why, say.Text("It may also be the work of team-mates who have no result."))
 	}
-	likely := slices.Concat(m.likely, r.teamMates)
 	if last := len(book.Uploads) - 1; last >= 0 && book.Uploads[last].Key == r.key { // another member of a group
 		u := &book.Uploads[last]
 		u.Students, u.Why = union(u.Students, m.students), cmp.Or(u.Why, why)
@@ -134,6 +135,18 @@ func listUpload(book *table.Gradebook, r *checked) {
 		u := table.Upload{Key: r.key, Who: r.row.Who, Source: source, Why: why, Students: m.students, Likely: likely, IsAssigned: m.basis == basisTeacher}
 		book.Uploads = append(book.Uploads, u)
 	}
+}
+
+// partnersToAskAbout returns the partners whom a result names. If it is credited already, it leaves out those who have
+// a solution of their own, since the answer wouldn't change their grade.
+func (g *gradebook) partnersToAskAbout(r *checked) []int {
+	if !r.isResult() {
+		return nil
+	}
+	isSolution := func(own *checked) bool { return own.challenge == r.challenge && own.row.Solved }
+	return slices.DeleteFunc(slices.Clone(r.match.partners), func(i int) bool {
+		return len(r.match.students) > 0 && slices.ContainsFunc(g.handedIn[i], isSolution)
+	})
 }
 
 // mayBeFor reports whether a submission is a result for a challenge, or a damaged one that could be.

@@ -13,7 +13,7 @@ const notesPerKindMax = 3
 // bestAttempt returns a student's best counted result for a challenge, or nil, and notes for the teacher. Ties go to the
 // result with the fewest notes. Notes about who handed in a result are included even if it isn't the best.
 func (g *gradebook) bestAttempt(i int, c *knownChallenge) (best *checked, doubts []string) {
-	var all match
+	var aboutAuthors []string
 	for _, r := range g.handedIn[i] {
 		if r.challenge != c || !r.row.Checked {
 			continue
@@ -23,16 +23,18 @@ func (g *gradebook) bestAttempt(i int, c *knownChallenge) (best *checked, doubts
 		if isBetter || r.row.Solved == best.row.Solved && len(own) < len(doubts) {
 			best, doubts = r, own
 		}
-		if len(all.doubts) < notesPerKindMax || best == r {
-			for _, doubt := range r.match.notes() {
-				all.addDoubt(doubt)
+		if len(aboutAuthors) < notesPerKindMax || best == r {
+			for _, note := range r.match.notes() {
+				if !slices.Contains(aboutAuthors, note) {
+					aboutAuthors = append(aboutAuthors, note)
+				}
 			}
 		}
 	}
 	if g.mayHaveFailedLast(i, c) {
 		doubts = append(doubts, say.Text("Another attempt, which may be the last, doesn't solve it. The best one counts."))
 	}
-	return best, append(all.doubts, doubts...)
+	return best, append(aboutAuthors, doubts...)
 }
 
 // mayHaveFailedLast reports whether a student has solved a challenge, but their last attempt may have failed. The order
@@ -98,7 +100,7 @@ func (g *gradebook) describeOthers(i int) (notes []string) {
 func (g *gradebook) describeMentions(i int) (notes []string) {
 	for _, r := range g.mentionedIn[i][:min(len(g.mentionedIn[i]), notesPerKindMax)] {
 		if len(r.match.students) == 0 {
-			notes = append(notes, say.Fill("{source} may be this student's. {reason}", r.row.Source, say.Sentences(r.match.doubts...)))
+			notes = append(notes, say.Fill("{source} may be this student's. {reason}", r.row.Source, say.Sentences(textsOf(r.match.doubts)...)))
 			continue
 		}
 		var names []string

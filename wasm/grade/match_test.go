@@ -101,7 +101,7 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 			uploads: []string{"ジョーンズメアリー51013_question_12_345_hw.txt", "山田 花子"}, want: "YN",
 		},
 		"a team":               {uploads: []string{"Team Blue_305_assignsubmission_file/a.txt", zoe}, want: "YY---", note: "each member of “Team Blue”"},
-		"a team in any folder": {uploads: []string{"teamred 41872/a.txt", "", "roe/a.txt", ""}, want: "--YYy"},
+		"a team in any folder": {uploads: []string{"teamred 41872/a.txt", "", "roe/a.txt", ""}, want: "--QQy"},
 		"a team's folder":      {uploads: []string{"Team Blue/a.txt", zoe, "Team Blue/wchen3.txt", "", "Team Red/b.txt", "Sam Roe"}, want: "QyQQ-"},
 		"an archive like an attempt": {
 			archive: "gradebook_CS451-F26_Raft_2026-10-12-09-30-05.zip",
@@ -152,16 +152,16 @@ func TestARowThatNamesTwoStudentsGivesBothANote(t *testing.T) {
 	t.Parallel()
 	const class = "Name,Login,Email\nAnn Lee,alee,alee@x.org\nSam Roe,sroe,sroe@x.org\nJane Fox,lee,fox@x.org\n"
 	for name, row := range map[string]struct{ header, cells, want string }{
-		"two columns of names":     {"Student 1,Student 2", "Ann Lee,Sam Roe", "QN-"},
-		"a partner's login":        {"Name,Partner", "Ann Lee,sroe", "YN-"},
+		"two columns of names":     {"Student 1,Student 2", "Ann Lee,Sam Roe", "QQ-"},
+		"a partner's login":        {"Name,Partner", "Ann Lee,sroe", "YQ-"},
 		"a nickname":               {"Name,Thanks to", "Annie,Sam Roe", "NNN"},
 		"only unknown headings":    {"Vinur,Nafn", "Sam Roe,Annie", "NNN"},
 		"another's address":        {"Email,Name", "alee@x.org,Sam Roe", "NN-"},
 		"only another's name":      {"Who sat next to you?", "Sam Roe", "NNN"},
 		"a reviewer's address":     {"Reviewer's email,Name", "sroe@x.org,Annie", "NNN"},
 		"a neighbour's address":    {"Neighbour's email,Name", "sroe@x.org,Annie", "NNN"},
-		"a remark":                 {"Name,Remarks", "Ann Lee,Partner: Sam Roe", "YN-"},
-		"two names in one cell":    {"Email,Name", "alee@x.org,Ann Lee and Sam Roe", "YN-"},
+		"a remark":                 {"Name,Remarks", "Ann Lee,Partner: Sam Roe", "YQ-"},
+		"two names in one cell":    {"Email,Name", "alee@x.org,Ann Lee and Sam Roe", "YQ-"},
 		"a partner from elsewhere": {"Name,Partner", "Ann Lee,Kim Park", "y--"},
 		"a last name as a login":   {"Last name,Time,First name", "Lee,21:00,Ann", "y--"},
 	} {

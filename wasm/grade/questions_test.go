@@ -59,7 +59,7 @@ func TestACertainMatchIsWrittenDespiteItsNote(t *testing.T) {
 		uploads []string
 		want    string
 	}{
-		"a team's file":             {solvedBy(t, "late/Red_hw.txt", "Annie"), "YY-"},
+		"a team's upload":           {solvedBy(t, "late/Red_7_assignsubmission_file/hw.txt", "Annie"), "YY-"},
 		"a late upload":             {solvedBy(t, "roesam_LATE_11_5001_a.txt", "Sam Roe"), "--Y"},
 		"an upload of a friend's":   {solvedBy(t, "Sam Roe_17_assignsubmission_file/Li Chen.txt", "Li Chen"), "-NY"},
 		"an uploader's id":          {solvedBy(t, "HW_0041903_attempt_2026-10-05-15-14-10_a.txt", "Ann Lee"), "N-Y"},

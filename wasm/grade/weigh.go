@@ -3,8 +3,6 @@ package grade
 import (
 	"slices"
 	"strings"
-
-	"glassraft/core/say"
 )
 
 // evidence holds everything that indicates who handed in a submission.
@@ -24,7 +22,7 @@ func (r *roster) weigh(v evidence) match {
 	case v.hasUnlistedUploader():
 		return v.matchUnlistedUploader()
 	case len(v.all) == 0:
-		return match{doubts: []string{v.describeLackOfClues()}, others: studentsOf(v.strays), couldBeAnyone: true}
+		return match{doubts: []doubt{v.describeLackOfClues()}, others: studentsOf(v.strays), couldBeAnyone: true}
 	}
 	students, why := findAuthors(v.all)
 	switch {
@@ -75,7 +73,7 @@ func (v evidence) hasOneClue() bool {
 // hasRecordOf reports whether an LMS's uploader or a complete, listed email address matches exactly these students.
 func (v evidence) hasRecordOf(students []int) bool {
 	return slices.ContainsFunc(v.external, func(c clue) bool {
-		isRecord := c.origin == originLMS || c.hasMail && c.conflict == ""
+		isRecord := c.origin == originLMS || c.hasMail && c.conflict == noDoubt
 		return isRecord && slices.Equal(c.students, students)
 	})
 }
@@ -90,32 +88,32 @@ func (v evidence) hasUnlistedUploader() bool {
 }
 
 func (v evidence) matchUnlistedUploader() match {
-	m := match{doubts: []string{v.unlistedSender.doubt}}
+	m := match{doubts: []doubt{v.unlistedSender.doubt}}
 	if v.unlistedSender.kind != kindOutsider { // The class list may have them under another name.
 		m.others, m.couldBeAnyone = studentsOf(v.typed), true
 	}
 	return m
 }
 
-func (v evidence) describeLackOfClues() string {
+func (v evidence) describeLackOfClues() doubt {
 	switch {
 	case len(v.strays) > 0:
-		return say.Fill("“{name}” is not enough to identify a student, so choose whose it is.", quoted(v.strays[0].text))
-	case v.typedName() != "" || v.unlistedSender.doubt != "":
-		return say.Text("The class list has no such student.")
+		return newDoubt("“{name}” is not enough to identify a student, so choose whose it is.", quoted(v.strays[0].text))
+	case v.typedName() != "" || v.unlistedSender.doubt != noDoubt:
+		return newDoubt("The class list has no such student.")
 	}
-	return say.Text("It has no name.")
+	return newDoubt("It has no name.")
 }
 
 // findAuthors returns the student or team that matches all clues, or the reason why the teacher must choose.
-func findAuthors(clues []clue) (students []int, why string) {
+func findAuthors(clues []clue) (students []int, why doubt) {
 	first := clues[0]
 	students, why = inCommon(clues)
 	switch {
-	case why != "":
+	case why != noDoubt:
 		return nil, why
 	case first.isGroup():
-		return first.students, ""
+		return first.students, noDoubt
 	}
 	for _, c := range clues { // Among partners or namesakes, the first clue that tells them apart decides.
 		if overlap(students, c.students) {
@@ -124,16 +122,16 @@ func findAuthors(clues []clue) (students []int, why string) {
 	}
 	switch {
 	case len(students) == 1:
-		return students, ""
+		return students, noDoubt
 	case first.kind == kindSender:
 		return nil, first.doubt
 	}
-	return nil, say.Fill("“{name}” fits several students.", quoted(first.text))
+	return nil, newDoubt("“{name}” fits several students.", quoted(first.text))
 }
 
 // inCommon returns the students who match all clues, or else the reason why nobody does. Clues of the same kind and
 // origin, such as two names in one file name, are taken to be partners, so matching either is enough.
-func inCommon(clues []clue) (students []int, why string) {
+func inCommon(clues []clue) (students []int, why doubt) {
 	students = studentsOf(clues)
 	for _, c := range clues {
 		first := clues[0]
@@ -142,26 +140,26 @@ func inCommon(clues []clue) (students []int, why string) {
 		agreed := intersection(students, union(c.students, partners))
 		switch {
 		case c.origin == originLMS && !c.isGroup() && len(agreed) > 0: // The LMS's uploader overrides later clues.
-			return agreed, ""
+			return agreed, noDoubt
 		case c.mayFitByChance(first): // Ignore the clue.
 		case c.isInconsistent:
 			return nil, c.doubt
 		case len(agreed) == 0:
-			return nil, say.Fill("It names both “{name}” and “{other}”, so choose whose it is.", quoted(first.text), quoted(c.text))
+			return nil, newDoubt("It names both “{name}” and “{other}”, so choose whose it is.", quoted(first.text), quoted(c.text))
 		case c.isGroup() || !first.isGroup(): // A team isn't narrowed by clues to individual members.
 			students = agreed
 		}
 	}
-	return students, ""
+	return students, noDoubt
 }
 
 // leaveToTeacher returns a match that credits nobody, and lists the candidates.
-func (r *roster) leaveToTeacher(v evidence, why string) match {
-	return match{doubts: []string{why}, others: union(studentsOf(v.all), studentsOf(v.strays), r.closestTo(v.sender.name), r.closestTo(v.typedName()))}
+func (r *roster) leaveToTeacher(v evidence, why doubt) match {
+	return match{doubts: []doubt{why}, others: union(studentsOf(v.all), studentsOf(v.strays), r.closestTo(v.sender.name), r.closestTo(v.typedName()))}
 }
 
 func (r *roster) leaveNameConflictToTeacher(v evidence, student int, name string) match {
-	m := r.leaveToTeacher(v, say.Fill("It seems to come from {student}, but has the name “{name}”, so choose whose it is. If students worked together, choose each of them.", r.nameOf(student), quoted(name)))
+	m := r.leaveToTeacher(v, newDoubt("It seems to come from {student}, but has the name “{name}”, so choose whose it is. If students worked together, choose each of them.", r.nameOf(student), quoted(name)))
 	m.others = union(m.others, r.closestTo(name))
 	m.couldBeAnyone = len(m.others) == 1
 	return m
