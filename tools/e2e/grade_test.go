@@ -132,6 +132,39 @@ func TestAnEncodingIsChosenAndAQuestionAnswered(t *testing.T) {
 	require.Equal(t, "Name,ID,HW (max 5)\nZo\xeb Lee,0041901,5\nSam Roe,0041902,\n", string(content))
 }
 
+// Students sign with their logins. The teacher accepts them all with the keyboard, and takes one back.
+func TestABatchOfQuestionsIsAnsweredWithTheKeyboard(t *testing.T) {
+	t.Parallel()
+	const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n"
+	p := openPage(t)
+	evaluate[any](p, `(() => {
+		const dataTransfer = new DataTransfer();
+		["alee", "sroe"].forEach((login, i) => dataTransfer.items.add(new File([`+quoted(t, homework)+`, "result ", login, "\n  campaign 1\n"], i + ".txt")));
+		dataTransfer.items.add(new File([`+quoted(t, homework)+`], "homework.txt"));
+		dataTransfer.items.add(new File(["Name,Login,HW (max 5)\nAnn Lee,alee,\nSam Roe,sroe,\n"], "class.csv"));
+		document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+	})()`)
+	p.WaitUntil(t, query(testID("grades-offered"))+" !== null")
+	p.press("grade-against-0")
+	p.WaitUntil(t, "document.activeElement === "+query(testID("grade-fill-column-0")))
+	p.choose("grade-fill-column-0", "0")
+	waitForChanges := func(text string) {
+		p.WaitUntil(t, query(testID("fill-status"))+".textContent.startsWith("+quoted(t, text)+")")
+	}
+	waitForChanges("0 cells")
+	require.Contains(t, p.text("grades-waiting"), "2 results still need your decision")
+
+	p.focus(testID("grade-confirm-all-0"))
+	p.keys(" ")
+	waitForChanges("2 cells")
+	require.False(t, p.exists("grades-waiting"))
+	p.keys("\t ")
+	waitForChanges("1 cell")
+	require.True(t, evaluate[bool](p, "document.activeElement === "+query(testID("grade-confirm-0"))))
+	_, content := p.Download(t, func() { p.clickOnly(testID("grade-save-filled")) })
+	require.Equal(t, "Name,Login,HW (max 5)\nAnn Lee,alee,\nSam Roe,sroe,5\n", string(content))
+}
+
 // Pressing the button takes the focus from the points, which starts the grading. That may end before or after the click does.
 func TestSlowTheFirstClickSavesThePointsJustTyped(t *testing.T) {
 	t.Parallel()

@@ -198,6 +198,9 @@ func writeFilled(t *table.Table, fills int, output string, stderr io.Writer) err
 		fmt.Fprintln(stderr, "Nothing was written. To save the file, name it with -o.")
 		return nil
 	}
+	if reminder := book.Reminder(); reminder != "" {
+		fmt.Fprintf(stderr, "\n%s\n", reminder)
+	}
 	return os.WriteFile(output, book.Filled.Content, 0o666)
 }
 

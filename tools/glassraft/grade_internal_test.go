@@ -163,12 +163,14 @@ func TestGradeSaysWhatAnswersItsQuestions(t *testing.T) {
 	content, summary := fill()
 	require.Equal(t, list, content)
 	require.Contains(t, summary, "0049999.txt count for Student A (0041901)? It was matched only by the name")
+	require.True(t, strings.HasSuffix(summary, "1 result still needs your decision, so a grade may be missing.\n"), summary)
 
 	_, answers, _ := strings.Cut(summary, "with -assign FILE:\n")
 	answers, _, _ = strings.Cut(answers, "\n\n")
 	content, summary = fill("-assign", write("answers.csv", answers))
 	require.Equal(t, strings.Replace(list, "0041901,", "0041901,10", 1), content)
 	require.NotContains(t, summary, "Should ")
+	require.NotContains(t, summary, "your decision")
 }
 
 func TestInParallelDoesEachIndexOnce(t *testing.T) {

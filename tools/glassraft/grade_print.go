@@ -129,7 +129,11 @@ func formatQuestions(book *table.Gradebook) string {
 		return ""
 	}
 	text := "\nQuestions. These students get no grade from the result unless you say so:\n"
-	for _, u := range book.Questions() {
+	questions := book.Questions()
+	for i, u := range questions {
+		if i > 0 && u.Reason != questions[i-1].Reason { // Set each batch apart.
+			text += "\n"
+		}
 		text += "  " + book.Question(&u) + "\n"
 	}
 	text += "To say yes, copy a result's lines from below into your file of matches. A new file needs the header too.\n"

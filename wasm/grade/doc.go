@@ -30,6 +30,7 @@
 //	stray       words in a path that aren't a clue but suggest another student, such as a surname alone
 //	doubt       a sign that a submission is somebody else's; unless the match is certain, it becomes a question
 //	question    a submission with a likely student, who is credited only if the teacher confirms it
+//	batch       questions that have the same reason and are about one student each; they can be accepted together
 //
 // In the code, heading means one column's header, and header means the whole header row.
 //

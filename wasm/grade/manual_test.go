@@ -10,8 +10,7 @@ import (
 )
 
 // moreMatchingExamples holds cases that the manual omits, in its table's format: file or sender, typed name, and who is credited.
-const moreMatchingExamples = "| `hw4.txt` | Ann Lee | Ann Lee |\n" +
-	"| `Ann Lee final.txt` | | you confirm: Glassraft suggests Ann Lee |\n" +
+const moreMatchingExamples = "| `Ann Lee final.txt` | | you confirm: Glassraft suggests Ann Lee |\n" +
 	"| `Rob_Hale_hw4.txt` | Ann Lee | you choose |\n" +
 	"| `rhale_hw4.txt` | Robert Hale | Robert Hale |\n" +
 	"| `rhale_hw4.txt` | | you confirm: Glassraft suggests Robert Hale |\n" +
@@ -25,7 +24,7 @@ func TestTheManualsExamplesSayWhoGetsAResult(t *testing.T) {
 	require.NoError(t, err)
 	const list = "Name,Login\nAnn Lee,0041901\nRobert Hale,rhale\nMaria Garcia,mgarcia\nMaria Garcia Soto,msoto\nCarl Hen,chen\nLi Chen,lchen\n"
 	rows := regexp.MustCompile("(?m)^\\| `(.+)` \\|(.*)\\| (.+) \\|$").FindAllStringSubmatch(string(manual)+moreMatchingExamples, -1)
-	require.Len(t, rows, 4+8, "four examples in the manual, and eight here")
+	require.Len(t, rows, 5+7, "five examples in the manual, and seven here")
 	for _, row := range rows {
 		source, result := row[1], resultOf(homework(t), strings.TrimSpace(row[2]), best)
 		if strings.Contains(source, "@") {

@@ -85,4 +85,7 @@ func TestChoosingOneOfTheSuggestedStudentsAnswersTheQuestion(t *testing.T) {
 	book, _ = bookWith(t, onlyIda, tutorials, append(solvedBy(t, "Group 2.txt", ""), "5100202.txt", resultOf(homework(t), "", "campaign 2"))...)
 	require.Equal(t, []string{"0"}, book.Students[1].Scores)
 	require.NotContains(t, book.Answers, "Group 2.txt")
+
+	book, _ = bookWith(t, table.Settings{Assigned: []table.Assigned{{Source: "Group 2.txt"}}}, tutorials, solvedBy(t, "Group 2.txt", "")...)
+	require.Empty(t, book.Reminder(), "choosing nobody is an answer too")
 }

@@ -160,3 +160,31 @@ func TestATeamMateIsAskedAboutForEachChallenge(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, got.Gradebook.Questions(), 2, "a group of more than 12")
 }
+
+func TestQuestionsWithTheSameReasonFormABatch(t *testing.T) {
+	t.Parallel()
+	const class = "Name,Email,Team\nAnn Lee,alee@uni.example,\nSam Roe,sroe@uni.example,\nKim Oak,koak@uni.example,\nMia Cole,mcole@uni.example,\n" +
+		"Ida Marsh,imarsh@uni.example,Red\nJon Pike,jpike@uni.example,Red\nRaj Iyer,riyer@uni.example,Blue\nAl Roth,aroth@uni.example,Blue\n" +
+		"Eva Lund,elund@uni.example,Green\nWei Zhang,wzhang@uni.example,Green\nBo Diaz,bdiaz@uni.example,\nLu Fox,lfox@uni.example,\nZed Ng,zng@uni.example,\n"
+	uploads := solvedBy(t, "1.txt", "alee", "2.txt", "sroe", "koak@cs.uni.example.txt", "", "mcole@cs.uni.example.txt", "",
+		"Red.txt", "", "Blue.txt", "", // two groups
+		"3.txt", "elund", // a team-mate has no result
+		"Bo Diaz and Zed.txt", "Bo Diaz", "Lu Fox and Zed.txt", "Lu Fox") // two possible partners
+	batchesWith := func(assigned ...table.Assigned) (batches []string) {
+		book, _ := bookWith(t, table.Settings{Assigned: assigned}, class, uploads...)
+		for _, batch := range book.Batches() {
+			var pairs []string
+			for _, i := range batch {
+				u := &book.Uploads[i]
+				require.NotEmpty(t, u.Why)
+				pairs = append(pairs, u.Source+": "+book.Students[u.Suggested()].Who)
+			}
+			batches = append(batches, strings.Join(pairs, ", "))
+		}
+		return batches
+	}
+	want := []string{"1.txt: Ann Lee, 2.txt: Sam Roe", "koak@cs.uni.example.txt: Kim Oak, mcole@cs.uni.example.txt: Mia Cole"}
+	require.Equal(t, want, batchesWith())
+	require.Equal(t, want, batchesWith(table.Assigned{Source: "1.txt", Students: []string{"Ann Lee"}}), "an accepted pair stays")
+	require.Equal(t, want[1:], batchesWith(table.Assigned{Source: "1.txt", Students: []string{"Zed Ng"}}))
+}

@@ -26,34 +26,6 @@ type Gradebook struct {
 	Filled  *Filled  // nil unless Settings.Fills names a column
 }
 
-// Questions returns the uploads that have a likely student.
-func (g *Gradebook) Questions() []Upload {
-	return slices.DeleteFunc(slices.Clone(g.Uploads), func(u Upload) bool { return len(u.Likely) == 0 })
-}
-
-// Question asks whether an upload should count for its likely students.
-func (g *Gradebook) Question(u *Upload) string {
-	var names []string
-	for _, i := range u.Likely {
-		names = append(names, g.Students[i].Label())
-	}
-	var template say.Text = "Should {source} count for {students}? {reason}"
-	if len(u.Students) > 0 {
-		template = "Should {source} also count for {students}? {reason}"
-	}
-	return say.Fill(template, say.Verbatim(u.Source), say.List(names), u.Why)
-}
-
-// Upload is a submission that the teacher can match to students by hand.
-type Upload struct {
-	Key         string // the value to use in Assigned.Source
-	Who, Source string
-	Students    []int  // who is credited, as indexes into Gradebook.Students
-	Likely      []int  // who gets no credit unless the teacher confirms it
-	Why         string // why nobody is credited, or what the teacher should check
-	IsAssigned  bool   // the teacher has chosen the students
-}
-
 // Column is a column of the class list.
 type Column struct {
 	Name            string // the value to use in Fill.Column

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"glassraft/core/say"
 	"glassraft/wasm/app/action"
@@ -20,6 +21,9 @@ const studentOptionsMax = 10_000
 // credit for it.
 func drawUploads(b *ui.Builder, g *grades.Model) {
 	book, picked := g.Table.Gradebook, g.Picked
+	for _, batch := range book.Batches() {
+		drawBatch(b, book, batch)
+	}
 	shown, more := uploadsToShow(book, picked)
 	if len(shown) > 0 {
 		b.Add("card", "gradebook.uploads", "ul", "class", "against uploads", "aria-label", "Results to check", "tabindex", "0")
@@ -52,11 +56,13 @@ func drawUploads(b *ui.Builder, g *grades.Model) {
 // studentOptionsMax. Uploads that wait for the teacher have priority, so answering one makes room for the next.
 func uploadsToShow(book *table.Gradebook, picked string) (shown []int, more int) {
 	var waiting, settled []int
+	batched := slices.Concat(book.Batches()...)
 	for i, u := range book.Uploads {
 		switch {
 		case u.Key == picked:
 			shown = append(shown, i)
-		case !u.IsAssigned && (len(u.Students) == 0 || len(u.Likely) > 0):
+		case slices.Contains(batched, i):
+		case u.IsWaiting():
 			waiting = append(waiting, i)
 		case u.IsAssigned || u.Why != "":
 			settled = append(settled, i)
@@ -75,7 +81,7 @@ func uploadsToShow(book *table.Gradebook, picked string) (shown []int, more int)
 	return shown, more
 }
 
-// drawUpload draws a button for each likely student of an upload, a menu for each credited student, and one more menu
+// drawUpload draws the answers to an upload's question, a menu for each credited student, and one more menu
 // for adding a student.
 func drawUpload(b *ui.Builder, book *table.Gradebook, index int) {
 	u, number := &book.Uploads[index], strconv.Itoa(index)
@@ -89,11 +95,7 @@ func drawUpload(b *ui.Builder, book *table.Gradebook, index int) {
 	}
 	key := b.Add("gradebook.uploads", "gradebook.upload."+number, "li", "class", "asks")
 	b.Text(key, key+".text", "span", text, "data-testid", testID)
-	for _, i := range u.Likely {
-		b.Text(key, key+".accept."+strconv.Itoa(i), "button", say.Fill("Yes, credit {student}", say.Verbatim(book.Students[i].Who)),
-			"type", "button", "class", "accept", "data-act", string(action.GradeAssign), "data-arg", fmt.Sprintf("%d %d %d", index, len(u.Students), i),
-			"data-testid", fmt.Sprintf("grade-accept-%d-%d", index, i))
-	}
+	drawAnswers(b, key, book, index)
 	for place, chosen := range append(slices.Clip(u.Students), -1) {
 		menu := b.Control(key, key+"."+strconv.Itoa(place), "select", strconv.Itoa(chosen),
 			"aria-label", say.Fill("Student {number} of {source}", place+1, source),
@@ -109,6 +111,36 @@ func drawUpload(b *ui.Builder, book *table.Gradebook, index int) {
 	if u.IsAssigned {
 		drawGradesButton(b, key, action.GradeUnassign, number, "Undo", "")
 	}
+}
+
+// drawAnswers draws the buttons that credit all of an upload's likely students, only one of them, or none. Each settles
+// the question.
+func drawAnswers(b *ui.Builder, parent string, book *table.Gradebook, index int) {
+	u, number := &book.Uploads[index], strconv.Itoa(index)
+	drawAnswer := func(name string, label say.Text, students ...int) {
+		b.Text(parent, parent+".accept."+name, "button", label, "type", "button", "class", "accept",
+			"data-act", string(action.GradeAccept), "data-arg", number+" "+formatIndexes(students), "data-testid", "grade-accept-"+number+"-"+name)
+	}
+	var template say.Text = "Yes, credit {student}"
+	if len(u.Likely) > 1 {
+		drawAnswer("all", ui.Either(len(u.Likely) == 2, say.Text("Yes, credit both"), say.Fill("Yes, credit all {count}", len(u.Likely))), u.Likely...)
+		template = ui.Either(len(u.Students) == 0, say.Text("Credit only {student}"), say.Text("Add only {student}"))
+	}
+	for _, i := range u.Likely {
+		drawAnswer(strconv.Itoa(i), say.Fill(template, say.Verbatim(book.Students[i].Who)), i)
+	}
+	if u.IsWaiting() && !u.IsAssigned {
+		drawAnswer("none", ui.Either(len(u.Students) == 0, say.Text("Credit nobody"), say.Text("Add nobody")))
+	}
+}
+
+// formatIndexes returns indexes for an action's argument, each followed by a space.
+func formatIndexes(indexes []int) string {
+	var text strings.Builder
+	for _, i := range indexes {
+		text.WriteString(strconv.Itoa(i) + " ")
+	}
+	return text.String()
 }
 
 // drawOption draws an option whose text is not translated.

@@ -52,7 +52,7 @@ func GradesDialog(b *ui.Builder, m *app.Model) {
 			drawGradesButton(b, "card.ends", action.SaveGrades, "", ui.Either(hasBook, "Save the results", "Save as CSV"), ui.When(!hasBook, "primary"))
 		}
 		if hasBook {
-			drawSaveButton(b, "card.ends", action.SaveFilled, "Save your file", "primary", g.CanSaveFilled())
+			drawSaveButton(b, g)
 		}
 	})
 }
@@ -98,11 +98,16 @@ func drawGradeInputs(b *ui.Builder, m *app.Model) {
 	drawGradesButton(b, row, action.GradeAgainstLink, "", "Use this link", "")
 }
 
-// drawSaveButton draws a button that only looks disabled while its file is not ready, so that it keeps its position and
-// the focus.
-func drawSaveButton(b *ui.Builder, parent string, id action.ID, label say.Text, class string, isReady bool) {
-	b.Text(parent, string(id), "button", label, "type", "button", "class", class, "data-act", string(id), "data-testid", string(id),
-		"aria-disabled", ui.When(!isReady, "true"))
+// drawSaveButton draws the button that saves the filled class list, and a reminder of any open questions. The button only
+// looks disabled while its file is not ready, so that it keeps its position and the focus.
+func drawSaveButton(b *ui.Builder, g *grades.Model) {
+	const id, reminderID = string(action.SaveFilled), "grades-waiting"
+	reminder := g.Table.Gradebook.Reminder()
+	b.Text("card.ends", id, "button", "Save your file", "type", "button", "class", "primary", "data-act", id, "data-testid", id,
+		"aria-disabled", ui.When(!g.CanSaveFilled(), "true"), "aria-describedby", ui.When(reminder != "", reminderID))
+	if reminder != "" {
+		b.Text("card.ends", "grades.waiting", "p", reminder, "class", "waiting", "id", reminderID, "data-testid", reminderID)
+	}
 }
 
 func drawGradesButton(b *ui.Builder, parent string, id action.ID, arg string, label say.Text, class string) {

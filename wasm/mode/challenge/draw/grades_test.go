@@ -315,3 +315,52 @@ func TestMatchesMadeByHandAreUnsavedUntilAFileHasThem(t *testing.T) {
 	pagetest.Act(t, m, action.ClearGrades, "")
 	require.False(t, m.Grades.HasUnsavedMatches())
 }
+
+func TestAQuestionAboutAPairTakesOneAnswer(t *testing.T) {
+	t.Parallel()
+	for button, want := range map[string][]string{"grade-accept-0-all": {"007", "008"}, "grade-accept-0-1": {"008"}, "grade-accept-0-none": nil} {
+		p := newGradesPage(t)
+		p.show(table.Table{Rows: []table.Row{{}}, Gradebook: &table.Gradebook{
+			Students: []table.Student{{Key: "007", Who: "Ann"}, {Key: "008", Who: "Li"}},
+			Uploads:  []table.Upload{{Key: "a.txt", Likely: []int{0, 1}}},
+		}})
+		require.Equal(t, "Credit only Li", p.has("grade-accept-0-1")[0].Text)
+		p.click(button)
+		require.Equal(t, []table.Assigned{{Source: "a.txt", Students: want}}, p.Grades.Table.Settings.Assigned, button)
+		require.Empty(t, p.has("gradebook-question"), button)
+	}
+}
+
+func TestABatchOfQuestionsIsAcceptedTogether(t *testing.T) {
+	t.Parallel()
+	p := newGradesPage(t)
+	p.show(table.Table{Rows: []table.Row{{}}, Gradebook: &table.Gradebook{
+		Students: []table.Student{{Key: "007", Who: "Ann"}, {Key: "008", Who: "Li"}, {Key: "009", Who: "Sam"}},
+		Uploads: []table.Upload{
+			{Key: "a", Source: "a", Likely: []int{0}, Reason: "login", Why: "A login."},
+			{Key: "b", Source: "b", Likely: []int{1}, Reason: "address", Why: "An address."},
+			{Key: "c", Source: "c", Likely: []int{2}, Reason: "login", Why: "A login."},
+			{Key: "d", Source: "d"},
+		},
+	}})
+	texts := func(testID string) []string { return scenetest.TextsOf(scene.Draw(p.Model), testID) }
+	require.Equal(t, []string{"a", "c"}, texts("batch-source"))
+	require.Equal(t, []string{"Ann", "Sam"}, texts("batch-student"))
+	require.Equal(t, []string{"Should b count for Li? An address."}, texts("gradebook-question"))
+	require.Equal(t, []string{"4 results still need your decision, so grades may be missing."}, texts("grades-waiting"))
+	require.Equal(t, scenetest.Attr(p.has("grades-waiting")[0], "id"), scenetest.Attr(p.has("grade-save-filled")[0], "aria-describedby"))
+
+	require.Len(t, p.click("grade-confirm-all-0"), 1, "the worker grades once")
+	ann, sam := table.Assigned{Source: "a", Students: []string{"007"}}, table.Assigned{Source: "c", Students: []string{"009"}}
+	require.Equal(t, []table.Assigned{ann, sam}, p.Grades.Table.Settings.Assigned)
+	require.Equal(t, "true", p.has("grade-confirm-2")[0].Value)
+	require.Equal(t, []table.Assigned{ann}, p.choose("grade-confirm-2", "").Assigned)
+	require.Len(t, p.has("grade-assign-2-0"), 1, "another student can be chosen instead")
+	require.Equal(t, []table.Assigned{ann, sam}, p.choose("grade-confirm-2", "true").Assigned)
+
+	p.click("grade-accept-1-1")
+	p.click("grade-accept-3-none")
+	require.Empty(t, p.has("grades-waiting"))
+	p.click("grade-confirm-all-0") // It now undoes the batch.
+	require.Equal(t, []table.Assigned{{Source: "b", Students: []string{"008"}}, {Source: "d"}}, p.Grades.Table.Settings.Assigned)
+}

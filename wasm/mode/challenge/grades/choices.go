@@ -24,6 +24,8 @@ func (m *Model) choiceActions() []action.Action {
 		m.setting(action.GradeEncoding, "Choose the encoding of the files", func(s *table.Settings) *string { return &s.Encoding }),
 		{ID: action.GradePick, Help: "Choose a result to give to other students", Enabled: m.hasGradebook, Do: action.IntArg(m.pick)},
 		{ID: action.GradeAssign, Help: "Give this result to a student", Enabled: m.hasGradebook, Do: m.assign},
+		{ID: action.GradeAccept, Help: "Answer this question", Enabled: m.hasGradebook, Do: m.accept},
+		{ID: action.GradeConfirm, Help: "Accept these suggestions, or take them back", Enabled: m.hasGradebook, Do: m.confirm},
 		{ID: action.GradeUnassign, Help: "Forget your choice for this result", Enabled: m.hasGradebook, Do: action.IntArg(m.unassign)},
 		{ID: action.GradeFillColumn, Help: "Choose the column of your class list for this challenge", Enabled: m.hasGradebook, Do: m.chooseColumn},
 		{ID: action.GradeFillPoints, Help: "Say what a solution is worth", Enabled: m.hasGradebook, Do: m.choosePoints},
@@ -61,6 +63,16 @@ func cutIndex(arg string, count int) (index int, rest string) {
 	return index, rest
 }
 
+// parseIndexes returns the numbers in arg that are in the range [0, count).
+func parseIndexes(arg string, count int) (indexes []int) {
+	for field := range strings.FieldsSeq(arg) {
+		if i, _ := cutIndex(field, count); i >= 0 {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
+}
+
 func (m *Model) pick(index int) error {
 	m.Picked = ""
 	if uploads := m.Table.Gradebook.Uploads; index >= 0 && index < len(uploads) {
@@ -72,44 +84,95 @@ func (m *Model) pick(index int) error {
 // assign credits an upload to a student. arg holds three indexes: the upload, the position in the upload's list of
 // students, and the student to put there. If the student is None, that position is removed.
 func (m *Model) assign(arg string) error {
-	book := *m.Table.Gradebook
+	book := m.Table.Gradebook
 	index, rest := cutIndex(arg, len(book.Uploads))
 	if index < 0 {
 		return action.ErrGone
 	}
-	book.Uploads = slices.Clone(book.Uploads)
-	u := &book.Uploads[index]
+	u := book.Uploads[index]
 	position, rest := cutIndex(rest, len(u.Students)+1)
 	if position < 0 {
 		return action.ErrGone
 	}
-	var chosen []int
-	if student, _ := cutIndex(rest, len(book.Students)); student >= 0 {
-		chosen = []int{student}
+	chosen := parseIndexes(rest, len(book.Students))
+	return m.credit(index, slices.Concat(u.Students[:position], chosen, u.Students[min(position+1, len(u.Students)):]))
+}
+
+// accept answers a question. arg holds the indexes of the upload and of the students to add, who may be none.
+func (m *Model) accept(arg string) error {
+	book := m.Table.Gradebook
+	index, rest := cutIndex(arg, len(book.Uploads))
+	if index < 0 {
+		return action.ErrGone
 	}
-	u.Students = slices.Concat(u.Students[:position], chosen, u.Students[min(position+1, len(u.Students)):])
-	u.Likely = slices.DeleteFunc(slices.Clone(u.Likely), func(i int) bool { return slices.Contains(chosen, i) })
-	u.IsAssigned, m.Picked = true, u.Key // Keep the upload in the list, however many others wait.
-	assigned := table.Assigned{Source: u.Key}
-	for _, i := range u.Students {
-		assigned.Students = append(assigned.Students, book.Students[i].Key)
+	return m.credit(index, slices.Concat(book.Uploads[index].Students, parseIndexes(rest, len(book.Students))))
+}
+
+// credit gives an upload to exactly these students.
+func (m *Model) credit(index int, students []int) error {
+	uploads := slices.Clone(m.Table.Gradebook.Uploads)
+	u := &uploads[index]
+	if u.Reason != "" && !slices.Equal(students, []int{u.Suggested()}) {
+		u.Reason, u.Why = "", ""
 	}
-	err := m.change(func(s *table.Settings) { s.Assigned = append(without(s.Assigned, u.Key), assigned) })
-	m.Table.Gradebook = &book // Show the new choice while the worker is grading.
+	u.Students, u.Likely, u.IsAssigned = students, nil, true
+	m.Picked = u.Key // Keep the upload in the list, however many others wait.
+	return m.changeUploads(uploads, index)
+}
+
+// confirm accepts the suggestions for some uploads of a batch, or takes them back. arg holds their indexes, followed by
+// a checkbox's value.
+func (m *Model) confirm(arg string) error {
+	uploads := slices.Clone(m.Table.Gradebook.Uploads)
+	arg, isAccepted := strings.CutSuffix(arg, "true")
+	indexes := parseIndexes(arg, len(uploads))
+	m.Picked = ""
+	for _, i := range indexes {
+		u := &uploads[i]
+		if u.Reason == "" {
+			return action.ErrGone
+		}
+		u.Students, u.Likely, u.IsAssigned = []int{u.Suggested()}, nil, isAccepted
+		if !isAccepted {
+			u.Students, u.Likely = nil, u.Students
+		}
+		if !isAccepted && len(indexes) == 1 {
+			m.Picked = u.Key // Show its menus, since the teacher may want to choose another student.
+		}
+	}
+	return m.changeUploads(uploads, indexes...)
+}
+
+// changeUploads records the teacher's matches for the uploads that have changed, and shows them while the worker is
+// grading.
+func (m *Model) changeUploads(uploads []table.Upload, changed ...int) error {
+	book := *m.Table.Gradebook
+	book.Uploads = uploads
+	isChanged, matches := map[string]bool{}, []table.Assigned{}
+	for _, i := range changed {
+		match := table.Assigned{Source: uploads[i].Key}
+		for _, student := range uploads[i].Students {
+			match.Students = append(match.Students, book.Students[student].Key)
+		}
+		isChanged[match.Source] = true
+		if uploads[i].IsAssigned {
+			matches = append(matches, match)
+		}
+	}
+	kept := slices.DeleteFunc(slices.Clone(m.Table.Settings.Assigned), func(a table.Assigned) bool { return isChanged[a.Source] })
+	err := m.change(func(s *table.Settings) { s.Assigned = append(kept, matches...) })
+	m.Table.Gradebook = &book
 	return err
 }
 
 func (m *Model) unassign(index int) error {
-	uploads := m.Table.Gradebook.Uploads
+	uploads := slices.Clone(m.Table.Gradebook.Uploads)
 	if index < 0 || index >= len(uploads) {
 		return action.ErrGone
 	}
 	m.Picked = uploads[index].Key // Keep the upload in the list, so that the focus isn't lost.
-	return m.change(func(s *table.Settings) { s.Assigned = without(s.Assigned, m.Picked) })
-}
-
-func without(list []table.Assigned, source string) []table.Assigned {
-	return slices.DeleteFunc(slices.Clone(list), func(a table.Assigned) bool { return a.Source == source })
+	uploads[index].IsAssigned = false
+	return m.changeUploads(uploads, index)
 }
 
 // chooseColumn sets the column that receives a challenge's scores, and clears the points entered for the previous

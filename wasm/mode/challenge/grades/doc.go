@@ -10,5 +10,6 @@
 //	gradebook   the scores of each student on the class list
 //	upload      a submission that can be credited to students (table.Upload)
 //	match       the teacher's manual choice of the students who get credit for an upload (table.Assigned)
+//	batch       questions with the same reason, which the teacher can accept together
 //	fill        to write a challenge's scores into an existing column of a copy of the class list
 package grades
