@@ -69,6 +69,8 @@
 //   - Restart blocks while the node replays its log. If the quorum depends on that node, writes wait too.
 //   - A request can be up to 64 KiB. Once the leader has 256 unapplied writes, further writes wait.
 //   - A snapshot is sent as one message.
+//   - A snapshot includes the last response of every session. If 1,000 clients have each read the same large value in
+//     a session, it holds 1,000 copies.
 //   - With its snapshot and log, a node may need ten times as much memory as the state itself. If the state shrinks,
 //     that memory is freed only when further writes trigger new snapshots.
 //   - A [Network] holds a reference to every node started on it, even after the node is removed and stopped.
