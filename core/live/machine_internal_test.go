@@ -132,8 +132,7 @@ func TestAMemberWithADamagedSnapshotSaysHowToReplaceIt(t *testing.T) {
 			return false
 		})
 		damaged := start(t, Config{ID: 4, Transport: w})
-		require.NoError(t, l.AddVoter(t.Context(), 4))
-		time.Sleep(time.Second)
+		require.ErrorIs(t, l.AddVoter(within(t, time.Second), 4), ErrInDoubt)
 		for _, err := range []error{damaged.Status().Failure, damaged.Restart()} {
 			require.ErrorAs(t, err, new(*core.MachineFailure))
 			require.ErrorContains(t, err, "remove this member, and add a node with a new ID")

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -88,6 +90,22 @@ func TestAVoterThatDoesNotAnswerRemainsALearner(t *testing.T) {
 			start(t, Config{ID: 9, Transport: w})
 			return cluster(t, w, 1)[0]
 		},
+		"the others are a majority": func(t *testing.T, w *faulty) *Node {
+			l, _ := roles(t, cluster(t, w, 1, 2, 3))
+			return l
+		},
+		"another voter has just stopped": func(t *testing.T, w *faulty) *Node {
+			l, f := roles(t, cluster(t, w, 1, 2, 3))
+			require.NoError(t, f.Stop())
+			return l
+		},
+		"it has fallen behind the log": func(t *testing.T, w *faulty) *Node {
+			l, learner := cluster(t, w, 1)[0], start(t, Config{ID: 9, Transport: w})
+			require.NoError(t, l.AddLearner(t.Context(), 9))
+			read(t, learner, "x")
+			fallBehindTheLog(t, w, l, learner)
+			return l
+		},
 		"another voter is down": func(t *testing.T, w *faulty) *Node {
 			l, f := roles(t, cluster(t, w, 1, 2, 3))
 			require.NoError(t, f.Stop())
@@ -120,9 +138,7 @@ func TestAVoterIsPromotedOnceItAnswers(t *testing.T) {
 		require.NoError(t, <-added)
 		require.Equal(t, ids{1, 2}, l.Members().Voters)
 		require.Equal(t, "1", read(t, joiner, "x"))
-
-		require.NoError(t, l.AddVoter(t.Context(), 3), "two of three voters are active")
-		require.Equal(t, ids{1, 2, 3}, l.Members().Voters)
+		require.NoError(t, l.AddVoter(t.Context(), 2), "retrying is safe")
 	})
 }
 
@@ -158,17 +174,52 @@ func TestARemovalThatLeavesNoActiveMajorityCanBeRetried(t *testing.T) {
 	})
 }
 
-func TestARemovalDoesNotRelyOnAVoterThatAnswersOnlyHeartbeats(t *testing.T) {
+func threeRoles(t *testing.T, w *faulty) (leader, healthy, sick *Node) {
+	nodes := cluster(t, w, 1, 2, 3)
+	leader, healthy = roles(t, nodes)
+	sick = nodes[slices.IndexFunc(nodes, func(n *Node) bool { return n != leader && n != healthy })]
+	write(t, leader, "set x 1")
+	time.Sleep(100 * time.Millisecond)
+	return leader, healthy, sick
+}
+
+// fallBehindTheLog makes a member need a snapshot that never arrives. The member still answers heartbeats.
+func fallBehindTheLog(t *testing.T, w *faulty, leader, member *Node) {
+	require.NoError(t, member.Stop())
+	for range 300 {
+		write(t, leader, "set y "+strings.Repeat("a", 100))
+	}
+	w.drop(func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgSnap })
+	require.NoError(t, member.Restart())
+	time.Sleep(10 * time.Second)
+	require.True(t, leader.Status().Peers[member.config.ID].Active)
+}
+
+func requireRemovalFails(t *testing.T, leader, healthy *Node) {
+	write(t, leader, "set x 2")
+	require.ErrorIs(t, leader.Remove(within(t, time.Second), healthy.config.ID), errNoMajority)
+	write(t, leader, "set x 3")
+}
+
+// Such a voter keeps sending pre-votes.
+func TestARemovalDoesNotRelyOnAVoterThatReceivesNothing(t *testing.T) {
+	for i := range 20 {
+		t.Run(fmt.Sprint(i), func(t *testing.T) {
+			simulate(t, func(t *testing.T, w *faulty) {
+				leader, healthy, sick := threeRoles(t, w)
+				w.drop(func(m *raftpb.Message) bool { return m.GetTo() == uint64(sick.config.ID) })
+				time.Sleep(10*time.Second + time.Duration(i)*37*time.Millisecond)
+				requireRemovalFails(t, leader, healthy)
+			})
+		})
+	}
+}
+
+func TestARemovalDoesNotRelyOnAnOldVoterWhoseSnapshotIsLost(t *testing.T) {
 	simulate(t, func(t *testing.T, w *faulty) {
-		l, f := roles(t, cluster(t, w, 1, 2))
-		write(t, l, "set x 1")
-		w.drop(func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgSnap })
-		start(t, Config{ID: 3, Transport: w})
-		require.NoError(t, l.AddVoter(t.Context(), 3))
-		time.Sleep(time.Second)
-		require.True(t, l.Status().Peers[3].Active)
-		require.ErrorIs(t, l.Remove(t.Context(), f.config.ID), errNoMajority)
-		write(t, l, "set x 2")
+		leader, healthy, sick := threeRoles(t, w)
+		fallBehindTheLog(t, w, leader, sick)
+		requireRemovalFails(t, leader, healthy)
 	})
 }
 

@@ -26,7 +26,7 @@ type Status struct {
 // Progress is what the leader knows about another member.
 type Progress struct {
 	Match  core.Index // the member's log equals the leader's up to here
-	Active bool       // the leader has heard from it within an election timeout
+	Active bool       // it has answered the leader within an election timeout
 }
 
 // Status returns the node's state. It waits while the machine is busy.
