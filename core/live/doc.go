@@ -74,7 +74,7 @@
 //   - With its snapshot and log, a node may need ten times as much memory as the state itself. If the state shrinks,
 //     that memory is freed only when further writes trigger new snapshots.
 //   - A [Network] holds a reference to every node started on it, even after the node is removed and stopped.
-//   - Nodes trust each other's messages.
+//   - Nodes trust each other's messages. They can't tell two clusters apart if those started with the same Peers.
 //
 // docs/library-faults.md explains how the node avoids etcd/raft's known bugs.
 package live
