@@ -62,7 +62,7 @@ func TestPlayOpensLongSavedRuns(t *testing.T) {
 	require.Equal(t, runner.History().Len(), strings.Count(out.String(), "\n"))
 }
 
-// A run that this release does not repeat is played as far as possible. A damaged one is refused.
+// A run that this release does not repeat is played as far as possible, and fails. A damaged one is refused.
 func TestPlayOfOtherSavedRuns(t *testing.T) {
 	t.Parallel()
 	damaged := written(t, "glassraft history 2 crc32=0 bytes=5\n")
@@ -71,14 +71,14 @@ func TestPlayOfOtherSavedRuns(t *testing.T) {
 		status int
 		want   string
 	}{
-		{"../../../../core/script/testdata/differs-later.run", cli.StatusOK, "note: only the first 2 events, because this release behaves differently after them: "},
+		{"../../../../core/script/testdata/differs-later.run", cli.StatusFailed, "note: only the first 2 events, because this release behaves differently after them: "},
 		{"../../../../core/script/testdata/differs-first.run", cli.StatusUsage, "the events above give fingerprint"},
 		{damaged, cli.StatusUsage, "damaged history"},
 	} {
 		var out, errs strings.Builder
 		require.Equal(t, row.status, run(t.Context(), []string{"play", "-trace", row.file}, &out, &errs))
 		require.Contains(t, errs.String(), row.want)
-		require.Equal(t, row.status == cli.StatusOK, out.String() != "")
+		require.Equal(t, row.status == cli.StatusFailed, out.String() != "")
 	}
 }
 
@@ -87,7 +87,7 @@ func TestPlayNotesADifferenceOnce(t *testing.T) {
 	suite.FullOnly(t, "compiles the program again")
 	t.Parallel()
 	var out, errs strings.Builder
-	require.Equal(t, cli.StatusOK, run(t.Context(), []string{"play", "-tla", "../../../../core/script/testdata/differs-later.run"}, &out, &errs), errs.String())
+	require.Equal(t, cli.StatusFailed, run(t.Context(), []string{"play", "-tla", "../../../../core/script/testdata/differs-later.run"}, &out, &errs), errs.String())
 	require.Equal(t, 1, strings.Count(errs.String(), "note: only the first 2 events"))
 }
 
@@ -100,4 +100,14 @@ func TestRewritingKeepsTheFormOfAFile(t *testing.T) {
 	got, err := os.ReadFile(file)
 	require.NoError(t, err)
 	require.Equal(t, "\ufeffglassraft 1\r\ncrash 1\r\n----\r\nerror: crash 1: no such node: S1 (legal: none yet)\r\n", string(got))
+}
+
+func TestPlayGoesOnAfterAPartialRun(t *testing.T) {
+	t.Parallel()
+	const partial = "../../../../core/script/testdata/differs-later.run"
+	var out, errs strings.Builder
+	require.Equal(t, cli.StatusFailed, run(t.Context(), []string{"play", partial, written(t, "glassraft 1\nsay The next file.\n")}, &out, &errs))
+	require.Contains(t, out.String(), "add-nodes")
+	require.Contains(t, out.String(), "The next file.")
+	require.Contains(t, errs.String(), partial+": only part of the run was played")
 }
