@@ -1,21 +1,16 @@
 package autosave
 
 import (
-	"slices"
-
-	"glassraft/core/say"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/notice"
 )
 
-// This file deals with work that the storage has refused: it warns, and holds on to a run that the user has left until
-// there is room or the user has saved it as a file.
+// This file deals with work that the storage has refused, and warns about it.
 
 // ReloadLosesRun reports whether the storage has refused work, and the user hasn't saved that work as a file. Call Flush
 // first.
 func (m *Model) ReloadLosesRun() bool {
-	return m.isUnsaved() && m.inFile != m.State() || len(m.left) > 0
+	return m.isUnsaved() && m.inFile != m.State() || m.closingLosesLeftRun()
 }
 
 // isUnsaved reports whether the current run is work, and the storage has refused it.
@@ -42,45 +37,4 @@ func (m *Model) WarnIfUnsaved() {
 		buttons = append(buttons, notice.NewButton("Saved runs", action.ListSavedRuns, ""))
 	}
 	m.notices.Warn(m.warning, buttons...)
-}
-
-// onLeftRunStored handles the result of writing a run that the user has left.
-func (m *Model) onLeftRunStored(e Entry, problem Problem) {
-	wasWaiting := slices.ContainsFunc(m.left, func(l Entry) bool { return l.ID == e.ID })
-	m.left = slices.DeleteFunc(slices.Clone(m.left), func(l Entry) bool { return l.ID == e.ID })
-	if problem == ProblemNone {
-		if wasWaiting && len(m.left) == 0 && m.notices.Warning.Text == leftWarning {
-			m.notices.Warning = notice.Notice{}
-		}
-		return
-	}
-	if record, err := e.Read(); err == nil && record.IsWork() && !record.IsEarlier { // An earlier release's run is still stored.
-		m.left = append(m.left, e)
-		m.notices.Warn(leftWarning, notice.NewButton("Save as a file", action.SaveRefusedRun, ""))
-	}
-}
-
-const leftWarning say.Text = "The run that you have just left couldn’t be saved in this browser."
-
-// retryLeft writes the refused runs that the user has left again.
-func (m *Model) retryLeft() {
-	for _, e := range m.left {
-		m.window.Send(browser.StoreRun{ID: e.ID, Value: e.Value})
-	}
-}
-
-// saveRefused downloads the saved run with an ID, or else the refused runs that the user has left.
-func (m *Model) saveRefused(id string) error {
-	entries := []Entry{{Value: m.window.Read(KeyPrefix + id)}}
-	if id == "" {
-		entries, m.left = m.left, nil
-	}
-	if len(entries) == 0 || entries[0].Value == "" {
-		return action.ErrGone
-	}
-	for _, e := range entries {
-		record, _ := e.Read() // A record of an unknown version may still hold a run.
-		m.window.Send(record.file())
-	}
-	return nil
 }

@@ -14,6 +14,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 )
@@ -45,15 +47,126 @@ func TestALeftRunIsStoredOnceThereIsRoom(t *testing.T) {
 	x, own := withRuns(t, 2)
 	x.Browser.Room = x.Browser.Used()
 	x.Work(3)
-	left := x.Autosave.ID()
+	left := x.Session.Total()
 	x.Act(action.StartOver)
 	for id := range maps.Keys(own) {
 		x.Act(action.DeleteSavedRun, id)
 	}
 	x.Act(action.CloseDialog)
-	require.Contains(t, x.Browser.Runs, left)
+	require.Equal(t, []int{left}, storedTotals(x.Browser))
 	require.False(t, x.ClosingLosesWork())
 	require.Zero(t, x.Notices.Warning)
+}
+
+// storedTotals returns the length of each stored run that is work.
+func storedTotals(b *pagetest.Browser) (totals []int) {
+	for _, value := range b.Runs {
+		if record, err := (autosave.Entry{Value: value}).Read(); err == nil && record.IsWork() {
+			totals = append(totals, record.Total)
+		}
+	}
+	return totals
+}
+
+// outgrown is a tab that has left a run for a lesson, after the storage refused the run's latest events.
+type outgrown struct {
+	*pagetest.Tab
+
+	at           navigation.Location // where the run was
+	stored, left int                 // the lengths of its two versions
+}
+
+func outgrow(t *testing.T) outgrown {
+	x := outgrown{Tab: pagetest.NewBrowser().Open(t, "", "")}
+	x.Work(10)
+	x.at, x.stored = x.Navigation.Location(), x.Session.Total()
+	x.Browser.Room = x.Browser.Used()
+	x.Browser.NowMs += 1000
+	x.Work(300)
+	x.left = x.Session.Total()
+	x.Act(action.OpenLesson, pagetest.CourseLessons[0].Name)
+	return x
+}
+
+func TestALeftRunDoesNotReplaceWorkOnItsOlderVersion(t *testing.T) {
+	t.Parallel()
+	for _, inOtherTab := range []bool{false, true} {
+		x := outgrow(t)
+		y := x.Tab
+		if inOtherTab {
+			x.Act(action.LessonNext)
+			x.Send(app.SaveNow{}) // The tab gives up the run's lock for the lesson's.
+			y = x.Browser.Open(t, "", "")
+		}
+		y.Act(action.ListSavedRuns)
+		y.Act(action.OpenSavedRun, x.at.Run)
+		require.Equal(t, x.stored, y.Session.Total())
+		y.Work(100)
+		x.Browser.Room = 0
+		for _, tab := range []*pagetest.Tab{y, x.Tab, x.Tab} {
+			listed(tab)
+		}
+		require.ElementsMatch(t, []int{x.left, y.Session.Total()}, storedTotals(x.Browser))
+		require.False(t, x.ClosingLosesWork())
+	}
+}
+
+func TestEveryWayBackLeadsToTheVersionThatWasLeft(t *testing.T) {
+	t.Parallel()
+	ways := map[string]func(outgrown){
+		"Play":              func(x outgrown) { x.Act(action.GoToFreePlay) },
+		"Back":              func(x outgrown) { x.Send(app.HistoryNavigated(x.at)) },
+		"a notice's button": func(x outgrown) { x.Act(action.OpenSavedRun, x.at.Run) },
+		"the first row":     func(x outgrown) { x.Act(action.ListSavedRuns); x.Send(rows(x.Tab)[0].buttons["Open"]) },
+	}
+	meanwhile := map[string]func(outgrown){
+		"at once":          func(outgrown) {},
+		"after a download": func(x outgrown) { x.Act(action.SaveRefusedRun) },
+		"after storing":    func(x outgrown) { x.Browser.Room = 0; listed(x.Tab) },
+		"for a second time": func(x outgrown) {
+			x.Act(action.GoToFreePlay)
+			x.Act(action.OpenLesson, pagetest.CourseLessons[1].Name)
+		},
+	}
+	for way, goBack := range ways {
+		for when, prepare := range meanwhile {
+			t.Run(way+" "+when, func(t *testing.T) {
+				t.Parallel()
+				x := outgrow(t)
+				prepare(x)
+				goBack(x)
+				require.Equal(t, x.left, x.Session.Total())
+				require.Equal(t, x.Browser.Room > 0, strings.Contains(x.Notices.Warning.Text, "This run isn’t saved"))
+
+				x.Work(20)
+				x.Browser.Room = 0
+				listed(x.Tab)
+				require.ElementsMatch(t, []int{x.stored, x.Session.Total()}, storedTotals(x.Browser))
+				require.Zero(t, x.Notices.Warning)
+				require.Equal(t, x.TraceHash(), x.Reload().TraceHash())
+			})
+		}
+	}
+}
+
+func TestAWarningStaysWhileAnyWorkIsRefused(t *testing.T) {
+	t.Parallel()
+	for want, events := range map[string]int{"just left": 3, "This run isn’t saved": 3000} {
+		x := outgrow(t)
+		x.Act(action.StartOver)
+		x.Work(events)
+		listed(x.Tab)
+		for len(storedTotals(x.Browser)) == 1 {
+			x.Browser.Room += 100
+			require.Less(t, x.Browser.Room, 20_000, "nothing more is stored")
+			x.Send(app.SaveNow{})
+		}
+		require.Contains(t, x.Notices.Warning.Text, want)
+
+		x.Act(action.DismissNotice, notice.ArgWarning)
+		x.Send(app.SaveNow{})
+		require.Zero(t, x.Notices.Warning, "an autosave doesn't repeat it")
+	}
 }
 
 func TestTheFileOfAChallengeHasItsMoves(t *testing.T) {

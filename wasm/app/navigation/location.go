@@ -107,6 +107,7 @@ func (m *Model) Return(at Location) error {
 	}
 	m.CloseCourse()
 	m.dialogs.Close()
+	at.Run = m.autosave.LatestID(at.Run)
 	if here := m.Location(); here.Run == at.Run && here.Page == at.Page {
 		return nil
 	}
