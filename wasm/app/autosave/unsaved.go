@@ -5,7 +5,7 @@ import (
 	"glassraft/wasm/app/notice"
 )
 
-// This file deals with work that the storage has refused, and warns about it.
+// This file deals with work that the storage has refused: it warns, and says how much room is missing.
 
 // ReloadLosesRun reports whether the storage has refused work, and the user hasn't saved that work as a file. Call Flush
 // first.
@@ -37,4 +37,20 @@ func (m *Model) WarnIfUnsaved() {
 		buttons = append(buttons, notice.NewButton("Saved runs", action.ListSavedRuns, ""))
 	}
 	m.notices.Warn(m.warning, buttons...)
+}
+
+// Shortage describes a full storage. It doesn't end while Saved runs is open, so that the rows there don't shift.
+type Shortage struct {
+	IsFull       bool // the storage has had no room for a run or a draft
+	CurrentBytes int  // the most that the user has to delete for the current run to fit; 0 if it is stored
+}
+
+// Shortage returns what the storage has refused since Saved runs opened. Opening it repeats the refused writes.
+func (m *Model) Shortage() Shortage { return m.shortage }
+
+func (m *Model) recordShortage(refused Entry) {
+	m.shortage.IsFull = true
+	if m.isCurrent(refused.ID) && m.holdsWork() {
+		m.shortage.CurrentBytes = max(len(refused.Value)-len(m.stored()), 1)
+	}
 }

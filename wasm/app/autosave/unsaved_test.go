@@ -1,7 +1,9 @@
 package autosave_test
 
 import (
+	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -18,6 +20,8 @@ import (
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/scene"
 )
 
 func TestClosingAsksUntilRefusedWorkIsSafe(t *testing.T) {
@@ -238,4 +242,50 @@ func TestASavedRunIsASCII(t *testing.T) {
 	record, err := autosave.Entry{Value: value}.Read()
 	require.NoError(t, err)
 	require.Equal(t, title, record.Title)
+}
+
+func TestSavedRunsCountsItsRowsAndShowsSizesWhenFull(t *testing.T) {
+	t.Parallel()
+	x, own := withRuns(t, 3)
+	text := func(key string) string { return scenetest.TextIn(scene.Draw(x.Model), key) }
+	x.Editor.AddDraft(strings.Repeat("a", 4_500))
+	x.Act(action.ListSavedRuns)
+	require.Equal(t, "3 runs, 1 draft", text("card.count"))
+	require.NotContains(t, text("card"), "kB")
+	x.Act(action.CloseDialog)
+
+	x.Browser.Room = x.Browser.Used()
+	x.Work(3)
+	x.Act(action.StartOver)
+	x.Work(3000)
+	x.Act(action.ListSavedRuns)
+	require.Equal(t, "4 runs, 1 draft", text("card.count"))
+	list := rows(x)
+	require.Contains(t, list[0].text, "5 kB · draft")
+	require.Contains(t, list[1].text, "not saved yet")
+	for _, r := range list[2:] {
+		require.Contains(t, r.text, fmt.Sprintf("%.0f kB · ", math.Ceil(float64(len(own[r.id]))/1000)))
+	}
+	var missingKB int
+	_, err := fmt.Sscanf(text("card.full"), "The browser’s storage is full. To save the current run, free %d kB.", &missingKB)
+	require.NoError(t, err)
+
+	x.Send(list[2].buttons["Delete"])
+	require.Equal(t, "3 runs, 1 draft", text("card.count"))
+	x.Browser.Room = x.Browser.Used() + missingKB*1000
+	x.Send(app.SaveNow{})
+	require.Contains(t, x.Browser.Runs, x.Run)
+	require.Contains(t, text("card.full"), "full", "the rows don't shift")
+
+	x.Browser.Room = 0
+	x.Act(action.CloseDialog)
+	require.NotContains(t, strings.Join(listed(x), "\n"), "kB")
+}
+
+func TestARefusedDraftShowsSizes(t *testing.T) {
+	t.Parallel()
+	x, _ := withRuns(t, 1)
+	x.Browser.Room = x.Browser.Used()
+	x.Editor.AddDraft(lessonText("Mine"))
+	require.Contains(t, listed(x)[1], "kB")
 }
