@@ -2,7 +2,7 @@
 
 import { forgetResults, gradeFiles, listFiles } from "./files.js";
 import { applyProgramPatch, measureFirstScreen } from "./first-screen.js";
-import { showOfflineStatus } from "./offline-client.js";
+import { requestPersistence, showOfflineStatus } from "./offline-client.js";
 import { patchCount } from "./patch.js";
 import { hidePending, setPendingProgress, showPending } from "./pending.js";
 import { drawPicture } from "./picture.js";
@@ -72,6 +72,7 @@ export const createHost = (started, fail) => ({
   openLicences,
   packCatalogue,
   readOn,
+  requestPersistence,
   runTask,
   saveFile,
   savePicture,

@@ -26,7 +26,8 @@ type Window struct {
 	// PrefersDark reports whether the default theme is currently dark. It may be nil.
 	PrefersDark func() bool
 
-	requests []Request
+	requests       []Request
+	askedToPersist bool
 }
 
 // Attach replaces w with the description of the actual browser window, but keeps the queued requests.
@@ -84,6 +85,15 @@ func (w *Window) Link(fragment string) string { return w.Address + "#" + fragmen
 
 // Send queues a request.
 func (w *Window) Send(r Request) { w.requests = append(w.requests, r) }
+
+// RequestPersistence sends PersistStorage, at most once in a visit. Firefox asks the user for permission, so call it only
+// for work that is hard to do again.
+func (w *Window) RequestPersistence() {
+	if !w.askedToPersist {
+		w.askedToPersist = true
+		w.Send(PersistStorage{})
+	}
+}
 
 // TakeRequests returns the queued requests and empties the queue.
 func (w *Window) TakeRequests() []Request {

@@ -128,6 +128,7 @@ func (m *Model) afterNameCheck(handIn func()) func() {
 		s := m.Mode()
 		if !m.LacksName() || s.WarnedOfName {
 			handIn()
+			m.window.RequestPersistence()
 			return
 		}
 		s.WarnedOfName, s.Claiming = true, false
