@@ -14,6 +14,16 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// A rewrite rule or an "if" changes what the site's own rules do, including those that restrict access.
+func TestRecipesForWebServersHaveNoRulesOfTheirOwn(t *testing.T) {
+	t.Parallel()
+	for _, server := range []string{"nginx", "apache", "caddy"} {
+		recipe, err := os.ReadFile("../../../docs/recipes/" + server + ".conf")
+		require.NoError(t, err)
+		require.NotRegexp(t, `(?im)^\s*(rewrite|<?if\b)`, string(recipe), server)
+	}
+}
+
 // The driver's own test compares this text with what it prints.
 func TestTheDriversOutputIsQuotedCorrectly(t *testing.T) {
 	t.Parallel()
