@@ -38,6 +38,7 @@ type grouping struct {
 func (s *survey) groupByCluster() {
 	g := &grouping{logs: s.logs, parent: map[fact.ID]fact.ID{}}
 	g.unionMembers()
+	g.unionPeersOfUnknownWriters()
 	g.findTwins()
 	g.findProcessKeys()
 	g.findEras()
@@ -106,6 +107,30 @@ func (g *grouping) unionMembers() {
 			if id != 0 {
 				g.parent[g.root(anchor)] = g.root(id)
 			}
+		}
+	}
+}
+
+// unionPeersOfUnknownWriters puts the peers of a member that never logs its own id into the same set, unless they are
+// known to be in clusters with different ids.
+func (g *grouping) unionPeersOfUnknownWriters() {
+	clusterIDs := map[fact.ID]fact.ID{} // by root
+	for f := range g.logs.Facts {
+		if id := cmp.Or(f.Member, f.Peer); id != 0 && !f.Kind.IsSecondary() && !g.logs.Streams[f.Stream].Mixed {
+			clusterIDs[g.root(id)] = cmp.Or(clusterIDs[g.root(id)], f.Cluster, g.logs.ProcessOf(f).Cluster)
+		}
+	}
+	latest := map[*reading.Stream]fact.ID{} // the peer that each stream named last
+	for f := range g.logs.Facts {
+		s := g.logs.Streams[f.Stream]
+		if f.Member != 0 || f.Peer == 0 || f.Kind.IsSecondary() || s.Mixed {
+			continue
+		}
+		earlier, peer := g.root(cmp.Or(latest[s], f.Peer)), g.root(f.Peer)
+		latest[s] = f.Peer
+		id := cmp.Or(clusterIDs[earlier], clusterIDs[peer])
+		if id == cmp.Or(clusterIDs[peer], id) {
+			g.parent[peer], clusterIDs[earlier] = earlier, id
 		}
 	}
 }

@@ -1,5 +1,7 @@
 package cause
 
+import "slices"
+
 // peerFailures are messages about a failed connection to a peer. The accompanying error gives the reason.
 var peerFailures = []Message{
 	{"3.4-3.7", "prober detected unhealthy status"},
@@ -15,6 +17,12 @@ var peerFailures = []Message{
 	{"3.0-3.4", "could not get cluster response from"},
 	{"3.2-3.4", "ROUND_TRIPPER_"}, // At the end of the prober's line, so it matches even if a user pasted only the error.
 }
+
+// peerLosses adds the messages about a connection that was established and then broke.
+var peerLosses = slices.Concat(peerFailures, []Message{
+	{"3.4-3.7", "lost TCP streaming connection with remote peer"},
+	{"3.4-3.7", "failed to read <peer> on stream"},
+})
 
 // These steps belong to several remedies.
 var (
@@ -49,14 +57,14 @@ var peerRows = []Row{
 	},
 	{
 		ID: "peer-no-route", Label: "no route to peer", Rank: Degraded, Peers: Silent,
-		Messages: peerFailures,
+		Messages: peerLosses,
 		With:     []string{"no route to host", "network is unreachable", "host is down"},
 		Says:     "{member} had no route to {peer}: a host was down, or the network or a firewall blocked the connection.",
 		Remedy:   []Step{checkNetwork},
 	},
 	{
 		ID: "peer-timed-out", Label: "peer timed out", Rank: Degraded, Peers: Silent,
-		Messages: peerFailures,
+		Messages: peerLosses,
 		With:     []string{"i/o timeout", "timed out", "deadline exceeded", "Client.Timeout", "handshake timeout"},
 		Says:     "{member} timed out waiting for {peer}: a host was down or overloaded, or the network dropped packets.",
 		Remedy:   []Step{checkNetwork},

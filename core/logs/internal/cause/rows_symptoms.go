@@ -123,12 +123,9 @@ var symptomRows = []Row{
 	},
 	{
 		ID: "peer-connection-lost", Label: "peer connection lost", Rank: Symptom, Peers: Silent,
-		Messages: slices.Concat(peerFailures, []Message{
-			{"3.4-3.7", "lost TCP streaming connection with remote peer"}, {"3.0-3.4", "lost the TCP streaming connection with peer <peer> ("},
-			{"3.4-3.7", "failed to read <peer> on stream"},
-		}),
-		Unless: []string{"x509", "tls: "},
-		Says:   "The connection between {member} and {peer} failed or was closed.",
-		Remedy: []Step{{Text: "Read the log of {peer} from the same minute. That log shows whether the peer stopped. If the peer kept running, check the network between the members.", Docs: "op-guide/failures/#minor-followers-failure", General: AsItIs}},
+		Messages: slices.Concat(peerLosses, []Message{{"3.0-3.4", "lost the TCP streaming connection with peer <peer> ("}}),
+		Unless:   []string{"x509", "tls: "},
+		Says:     "The connection between {member} and {peer} failed or was closed.",
+		Remedy:   []Step{{Text: "Read the log of {peer} from the same minute. That log shows whether the peer stopped. If the peer kept running, check the network between the members.", Docs: "op-guide/failures/#minor-followers-failure", General: AsItIs}},
 	},
 }
