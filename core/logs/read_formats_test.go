@@ -97,8 +97,9 @@ var forms = map[string]func(string) string{
 		prefix := at.Format(time.Stamp) + " host k3s[811]: "
 		return prefix + line + "\n" + prefix + "E1218 16:06:05.000001     811 kubelet.go:72] no such pod"
 	}),
-	"a narrow chat":  broken(110),
-	"a narrow shell": broken(80),
+	"a narrow chat":                    broken(110),
+	"a narrow shell":                   broken(80),
+	"a narrow shell and lost newlines": func(s string) string { return broken(80)(strings.ReplaceAll(s, "}\n{", "}{")) },
 	"another program's lines between": each(func(line string, at time.Time) string {
 		return "I1218 16:06:05.000001       1 server.go:72] starting\n" + line
 	}),

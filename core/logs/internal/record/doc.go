@@ -25,8 +25,8 @@
 //  2. lines.go splits the text into lines. For an export, document.go (JSON) or table.go (CSV) finds the entries, and
 //     entry.go extracts the line from each.
 //  3. order.go puts the oldest line first.
-//  4. reader.go reads the lines. paste.go repairs damage from copying and pasting, and wrappers.go removes what k0s and
-//     CloudWatch add.
+//  4. reader.go reads the lines. paste.go and folds.go repair damage from copying and pasting, and wrappers.go removes
+//     what k0s and CloudWatch add.
 //  5. locate.go finds where the record begins in a line. stray.go handles stray lines.
 //  6. parse.go parses the record, with envelope.go for envelopes and program.go for other programs that use etcd/raft.
 //     origin.go distinguishes etcd's lines from those of other components.

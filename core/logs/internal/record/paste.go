@@ -16,6 +16,8 @@ type paste struct {
 	maxWidths    [2]int // the length of the longest part of any broken record, before and after unescaping
 	lastWidth    int    // the length of the most recent part
 	wrapsAtWords bool   // the file's lines are broken between words
+	width        int    // the width of the line that was read last
+	foldWidth    int    // the width at which text records were found to be wrapped; 0 if they weren't
 	scratch      []byte
 }
 
@@ -28,7 +30,7 @@ func (r *Reader) findRecord(l, prev *line) bool {
 	l.format = formatNone
 	r.paste.joined = r.paste.joined[:0]
 	joining := prev != nil && prev.isIncomplete()
-	for count := 0; r.nextLine(l); {
+	for count := 0; r.nextLine(l, prev); {
 		if joining && l.looksLikeRestOf(prev) {
 			l.format = formatNone
 		}
@@ -65,15 +67,17 @@ func isJournalLine(text []byte) bool {
 }
 
 // nextLine reads the next line into l and locates its record. If several records are glued into one line, each call
-// returns one of them.
-func (r *Reader) nextLine(l *line) bool {
+// returns one of them. prev is the previous record, or nil.
+func (r *Reader) nextLine(l, prev *line) bool {
 	p := &r.paste
-	if len(p.glued) > 0 {
+	l.more, l.isGlued = l.more[:0], len(p.glued) > 0
+	if l.isGlued && !isCutHeader(p.glued, prev) {
 		f, start := locate(p.glued[:min(len(p.glued), 4096)])
 		n := recordEnd(p.glued, f, start)
-		l.number, l.text, l.more = p.number, append(l.text[:0], p.glued[:n]...), l.more[:0]
+		l.number, l.width, l.text = p.number, p.width, append(l.text[:0], p.glued[:n]...)
 		p.glued = skipBlanks(p.glued[n:])
 		l.format, l.start = locate(l.text)
+		p.locateEscaped(l)
 		return true
 	}
 	text, ok := r.from.appendLine(l.text[:0], r.Lines)
@@ -82,27 +86,58 @@ func (r *Reader) nextLine(l *line) bool {
 		return false
 	}
 	r.Lines++
-	l.number, l.more = r.Lines, l.more[:0]
+	l.number = r.Lines
 	l.text, l.wrappedBy = unwrap(withoutQuoting(text))
-	l.format, l.start = locate(l.text)
-	if l.format != formatJSON && isEscaped(l.text) {
-		// Don't unescape a broken record until it is complete, because a line break may split an escape sequence.
-		p.scratch = unescape(append(p.scratch[:0], l.text...))
-		if f, start := locate(p.scratch); f != formatNone {
-			whole := line{text: p.scratch, format: f, start: start}
-			if l.format, l.start = f, start; f == formatJSONTail || whole.isIncomplete() {
-				l.start = min(start, len(l.text))
-				return true
-			}
-			l.text = append(l.text[:0], p.scratch...)
-		}
+	widthAbove := p.width
+	p.width = utf8.RuneCount(l.text)
+	l.width = p.width
+	if l.isGlued {
+		p.restoreHeader(l)
+	} else if prev != nil && (p.unfold(l, prev, widthAbove) || p.cutTail(l, prev)) {
+		return true
 	}
-	if n := recordEnd(l.text, l.format, l.start); n < len(l.text) {
-		p.buffer = append(p.buffer[:0], l.text[n:]...)
-		p.glued, p.number, l.text = skipBlanks(p.buffer), l.number, l.text[:n]
-		l.format, l.start = locate(l.text)
+	dropGlue(l, prev)
+	l.format, l.start = locate(l.text)
+	dropTail(l)
+	if l.format == formatNone {
+		p.splitOff(l) // Only the first of several escaped records may be complete.
+	}
+	if p.locateEscaped(l) && len(p.glued) == 0 {
+		p.splitOff(l)
 	}
 	return true
+}
+
+// locateEscaped locates a record that has escapes, and removes them. It returns false if the record is broken and keeps
+// them for now, because a line break may split an escape sequence.
+func (p *paste) locateEscaped(l *line) bool {
+	if l.format == formatJSON || !isEscaped(l.text) {
+		return true
+	}
+	p.scratch = unescape(append(p.scratch[:0], l.text...))
+	if f, start := locate(p.scratch); f != formatNone {
+		whole := line{text: p.scratch, format: f, start: start}
+		if l.format, l.start = f, start; f == formatJSONTail || whole.isIncomplete() {
+			l.start = min(start, len(l.text))
+			return false
+		}
+		l.text = append(l.text[:0], p.scratch...)
+	}
+	return true
+}
+
+// splitOff moves what follows the first record of l to p.glued.
+func (p *paste) splitOff(l *line) {
+	if n := recordEnd(l.text, l.format, l.start); n < len(l.text) {
+		p.holdBack(l, n)
+		l.format, l.start = locate(l.text)
+	}
+}
+
+// holdBack moves the text of l from an offset on to p.glued.
+func (p *paste) holdBack(l *line, from int) {
+	p.buffer = append(p.buffer[:0], l.text[from:]...)
+	p.glued, p.number, l.text = skipBlanks(p.buffer), l.number, l.text[:from]
 }
 
 // looksLikeRestOf reports whether l, although it was recognised as a record, is probably the continuation of the broken
@@ -141,6 +176,11 @@ func recordEnd(text []byte, f format, start int) int {
 	body := text[start:]
 	switch f {
 	case formatNone:
+		if hasPrefix(text, "{&") { // JSON with HTML escapes
+			if end := valueEnd(text); end > 0 && hasPrefix(skipBlanks(text[end:]), "{") {
+				return end
+			}
+		}
 		return len(text)
 	case formatJSON, formatJSONTail:
 		if len(body) > 0 && body[len(body)-1] == '}' && bytes.IndexByte(body[1:], '{') < 0 {
@@ -214,10 +254,11 @@ func (l *line) isIncomplete() bool {
 		return false
 	}
 	text := bytes.TrimRight(l.text, " \t")
-	if bytes.HasSuffix(text, []byte("}")) {
-		return false
+	body := text[min(l.start, len(text)):]
+	if bytes.HasSuffix(text, []byte("}")) { // The brace may belong to a value.
+		return l.format == formatJSON && bytes.LastIndexByte(body, '{') > 0 && !hasBackslashedRecord(body) && valueEnd(body) == 0
 	}
-	return l.format != formatJSON || valueEnd(text[min(l.start, len(text)):]) == 0
+	return l.format != formatJSON || valueEnd(body) == 0
 }
 
 // finishRecord repairs a record once all its lines have been read: it restores lost spaces and removes escapes.
@@ -251,15 +292,19 @@ func (r *Reader) finishRecord(l *line) {
 // wrapping by parts that are shorter than the longest part. A terminal, by contrast, breaks every line at the same
 // column and loses no spaces.
 func (p *paste) restoreSpaces(l *line) {
-	measure := func(part []byte) [2]int {
-		n := utf8.RuneCount(part)
+	measure := func(from, to int) [2]int {
+		part := l.text[from:to]
+		n, before := utf8.RuneCount(part), 0
+		if from == 0 && l.isGlued { // Other records take up the start of the line.
+			before = l.width - n
+		}
 		p.scratch = unescape(append(p.scratch[:0], part...))
-		return [2]int{n, utf8.RuneCount(p.scratch)}
+		return [2]int{before + n, before + utf8.RuneCount(p.scratch)}
 	}
 	from := 0
 	for _, next := range p.joined {
 		if from > 0 || l.start == 0 { // Skip a first part with a prefix, which may have been added after wrapping.
-			n := measure(l.text[from:next.from])
+			n := measure(from, next.from)
 			p.maxWidths = [2]int{max(p.maxWidths[0], n[0]), max(p.maxWidths[1], n[1])}
 		}
 		from = next.from
@@ -268,7 +313,7 @@ func (p *paste) restoreSpaces(l *line) {
 	for _, next := range p.joined {
 		at := next.from + added
 		part, rest := l.text[from:at], l.text[at:next.to+added]
-		n := measure(part)
+		n := measure(from, at)
 		word, _ := cutWord(rest)
 		isNarrow := n[0] < p.maxWidths[0] && n[1] < p.maxWidths[1] && n[0] != p.lastWidth
 		wordOverflows := n[0]+len(word) >= p.maxWidths[0]

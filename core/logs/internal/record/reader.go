@@ -79,6 +79,8 @@ type line struct {
 	start  int
 	more   []byte
 
+	isGlued   bool         // the record begins after another one on the same line
+	width     int          // the width of the line on which the record begins
 	wrappedBy Distribution // the distribution whose wrapper was removed; see unwrap
 }
 

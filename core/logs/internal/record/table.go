@@ -17,7 +17,7 @@ const (
 // parseHeader parses a line as a CSV header. It returns nil if the line is not a header or has no column for the
 // message.
 func parseHeader(text []byte) *table {
-	if ContainsAny(text, `":`, "{", "}", "=") { // A JSON record whose start is cut off has commas and quotes too.
+	if ContainsAny(text, `":`, "&quot;", "{", "}", "=") { // A JSON record whose start is cut off has commas and quotes too.
 		return nil
 	}
 	for _, separator := range []byte(",;\t") {
