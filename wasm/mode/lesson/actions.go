@@ -97,7 +97,7 @@ func (m *Model) lessonActions() []action.Action {
 		},
 		{
 			ID: action.LessonExplore, Label: "Try it yourself", Help: "Try anything you like. The lesson will wait for you here",
-			Enabled: m.HasLesson,
+			Enabled: func() bool { return m.HasLesson() && !m.window.Embedded }, // An embedded page has no tools.
 			Do: action.Simple(func() {
 				if m.window.Narrow { // A panel would cover the task.
 					m.appearance.Tools = true
