@@ -111,3 +111,49 @@ func TestAPageOpensItsOwnFileUnlessItHasALinkOrARun(t *testing.T) {
 	x.Close()
 	require.Equal(t, 2, b.Open(t, x.Run, "", withFile).Lessons.Player().Step(), "after a reload")
 }
+
+func TestTheHomePageOffersTheTextThatWasBeingWritten(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\ntitle Mine\nsay Unfinished"
+	for _, closesTab := range []bool{true, false} {
+		b := pagetest.NewBrowser()
+		x := b.Open(t, "", "")
+		x.Work(30)
+		x.Act(action.NewLesson)
+		x.Pass(5_000)
+		x.Send(app.EditorInput{Text: text})
+		x.Pass(5_000)
+		if closesTab {
+			x.Close()
+			x = b.Open(t, "", "", func(s *app.Start) { s.Visit.Home = true })
+		} else {
+			x.Act(action.GoHome)
+		}
+		require.Equal(t, "You were writing “Mine”.", x.Notices.Current.Text)
+		back := x.Notices.Current.Buttons[0].Act
+		x.Act(back.ID, back.Arg)
+		require.True(t, x.Editor.Open)
+		require.Equal(t, text, x.Editor.Text)
+
+		x.Act(action.CloseEditor)
+		x.Act(action.StartOver)
+		x.Work(30)
+		x.Close()
+		x = b.Open(t, "", "", func(s *app.Start) { s.Visit.Home = true })
+		require.Equal(t, "You were in free play.", x.Notices.Current.Text, "the run is newer than the draft")
+	}
+}
+
+func TestANewTextCanBeStartedWhileTheEditorIsOpen(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\ntitle Mine\nsay Unfinished"
+	for _, id := range []action.ID{action.NewLesson, action.NewChallenge, action.NewScript} {
+		x := pagetest.NewBrowser().Open(t, "", "")
+		x.Act(action.NewLesson)
+		x.Send(app.EditorInput{Text: text})
+		x.Act(id)
+		require.NotEqual(t, text, x.Editor.Text, id)
+		x.Send(app.EditorInput{Text: x.Editor.Text + "# more\n"})
+		require.Len(t, x.Editor.Drafts(), 2, id)
+	}
+}

@@ -52,6 +52,9 @@ func (m *Model) OpenFetched(f course.File) error {
 	if at := m.destination; at != nil && f.Path == web.LessonsIndex && !m.offerReload(at.Fragment) {
 		m.window.Send(browser.ReturnToRun{ID: at.Run})
 	}
+	if f.Path == web.LessonsIndex && len(m.course.Lessons) > 0 && m.offerDuringRun != "" {
+		m.window.Send(browser.ListRuns{}) // OfferLatestRun handles the answer.
+	}
 	return transaction.NoRollback(cmp.Or(m.openPendingLesson(), m.openPendingChallenge()))
 }
 

@@ -72,34 +72,17 @@ func (m *Model) RecordRead(lesson string) {
 	}
 }
 
-// RecordLookUp records that the answer to a frequently asked question has led the reader into a lesson, unless they
-// have read that lesson or it is the Latest.
-func (m *Model) RecordLookUp(lesson string) {
-	if lesson != m.Latest && !m.hasRead(lesson) {
-		m.achieve(lesson + lookedUpSuffix)
-	}
-}
-
-// RecordBegin records that the reader has chosen to take a lesson, even if they have looked something up in it before.
-func (m *Model) RecordBegin(lesson string) {
-	if m.isDetour(lesson) {
+// RecordVisit records that the reader is taking a lesson.
+func (m *Model) RecordVisit(lesson string) {
+	m.Latest = lesson
+	if m.WasOnlyLookedUp(lesson) {
 		m.achieve(lesson + begunSuffix)
 	}
 }
 
-// RecordVisit records that the reader is at a step of a lesson, counted from 1.
-func (m *Model) RecordVisit(lesson string, step int) {
-	if step == 1 {
-		m.RecordBegin(lesson)
-	}
-	if !m.isDetour(lesson) {
-		m.Latest = lesson
-	}
-}
-
-// isDetour reports whether the reader has only looked something up in a lesson. It then says nothing about how far
-// they have come in the course.
-func (m *Model) isDetour(lesson string) bool {
+// WasOnlyLookedUp reports whether the progress in a lesson comes from a look-up, which release 1.6 stored. It then says
+// nothing about how far the reader has come in the course.
+func (m *Model) WasOnlyLookedUp(lesson string) bool {
 	return m.hasAchieved(lesson+lookedUpSuffix) && !m.hasAchieved(lesson+begunSuffix)
 }
 
@@ -210,14 +193,21 @@ func (m *Model) ResumeStep(lesson string, steps int) int {
 func (m *Model) ResumeLink(lesson string) string {
 	// The course page calls this for every listed lesson, so parse only those that may resume after step 1.
 	if r, opened := m.ProgressIn(lesson); opened && !r.Done || m.hasAttempt(lesson) {
-		if f, err := script.Parse(m.Lesson(lesson).Text); err == nil {
-			names := f.StepNames()
-			if step := m.ResumeStep(lesson, len(names)); step > 1 {
-				return Link(lesson, names[step-1])
-			}
+		names := m.StepNames(lesson)
+		if step := m.ResumeStep(lesson, len(names)); step > 1 {
+			return Link(lesson, names[step-1])
 		}
 	}
 	return linkPrefix + "." + lesson
+}
+
+// StepNames parses a lesson, and returns the names of its steps.
+func (m *Model) StepNames(lesson string) []string {
+	f, err := script.Parse(m.Lesson(lesson).Text)
+	if err != nil {
+		return nil
+	}
+	return f.StepNames()
 }
 
 // RecordSolved records that the reader has solved a challenge of the course. The fewest moves count. It ignores the name "".

@@ -19,7 +19,7 @@ type Model struct {
 	Lessons    []web.Lesson // in the order of the course
 	Challenges []web.Challenge
 	Scripts    []web.Script
-	Latest     string // the name of the lesson that the reader was in last; "" if unknown
+	Latest     string // the name of the lesson that the reader was taking last; "" if unknown
 	// Error is why the lessons or the scripts could not be loaded, and ChallengesError why the challenges could not. They are "" if
 	// there was no error.
 	Error, ChallengesError string

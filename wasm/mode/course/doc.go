@@ -17,6 +17,7 @@
 //	path         the one-hour path: the introductory selection of lessons, marked by web.Lesson.IsShort
 //	ending       the summary screen that follows the last lesson of the path
 //	place        a lesson and a step in it, as named by a link or a button
+//	look-up      a visit to a lesson that the answer to a frequently asked question has opened; it records no progress
 //	read         describes a lesson whose last step the reader has reached
 //	open         describes a question that the reader has neither answered nor, in a quiz, skipped
 //	finished     describes a lesson that is read, and has no open question; also called done
@@ -32,8 +33,8 @@
 // below is the name of a step.
 //
 //   - LESSON:read: the reader has reached the lesson's last step.
-//   - LESSON:looked-up: the answer to a frequently asked question has led them into the lesson. Until LESSON:begun says
-//     that they have since opened it from the course or been at its first step, it doesn't decide which lesson comes next.
+//   - LESSON:looked-up: in release 1.6, the progress in the lesson came from a look-up. Until LESSON:begun says that they
+//     have since taken the lesson, it doesn't decide which lesson comes next.
 //   - LESSON:answered:STEP: they have answered the question at this step, correctly or not.
 //   - LESSON:right:STEP and LESSON:wrong:STEP: they have answered it correctly, or incorrectly, at least once.
 //   - LESSON:attempt:N: they have begun attempt N at a quiz. The highest number is the current attempt. The first

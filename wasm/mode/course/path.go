@@ -68,7 +68,7 @@ func (m *Model) Path() Path {
 		}
 		p.Minutes += l.Minutes
 		p.Started = p.Started || l.Started()
-		if l.Read && !m.isDetour(l.Name) {
+		if l.Read && !m.WasOnlyLookedUp(l.Name) {
 			afterLastRead = len(p.Lessons) + 1
 		}
 		switch {

@@ -18,12 +18,18 @@ type Place struct {
 	Step string // the step's name (see script.StepNames); if empty, resume where the reader left off, or start at the first step
 	Link bool   // the place comes from a link
 
+	// IsLookUp means that the reader only looks something up, so nothing that they do in the lesson counts as progress.
+	IsLookUp bool
 	Question string // if set, Find takes Name and Step from the question with this ID
 }
 
 // linkPrefix begins a link to a step of a lesson, such as "lesson.first-election.7". The link contains only the names of the
 // lesson and the step, which stay valid when steps are added (see script.StepNames).
 const linkPrefix = "lesson"
+
+// LookUpSuffix follows the step in the link of a look-up. The URL, the browser's history and the saved run all hold that
+// link, so a look-up stays one however the reader returns to it.
+const LookUpSuffix = ".lookup"
 
 // Link returns the fragment of a link to a step of a lesson.
 func Link(name, step string) string { return linkPrefix + "." + name + "." + step }
@@ -34,13 +40,17 @@ func IsLink(fragment string) bool { return strings.HasPrefix(fragment, linkPrefi
 // ParseLink parses the fragment of a link to a lesson of the course.
 func ParseLink(fragment string) Place {
 	name, step, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(trimPunctuation(fragment), linkPrefix), "."), ".")
-	return Place{Name: name, Step: step, Link: true}
+	step, isLookUp := strings.CutSuffix(step, LookUpSuffix)
+	return Place{Name: name, Step: step, Link: true, IsLookUp: isLookUp}
 }
+
+// AnswerTo returns the place that answers the frequently asked question with an ID.
+func AnswerTo(id string) Place { return Place{Question: id, Link: true, IsLookUp: true} }
 
 // ParseQuestionLink parses a fragment such as "ask.term". It returns false for any other kind of link.
 func ParseQuestionLink(fragment string) (Place, bool) {
 	id, is := strings.CutPrefix(trimPunctuation(fragment), "ask.")
-	return Place{Question: id, Link: true}, is
+	return AnswerTo(id), is
 }
 
 // Question returns the question with an ID, or the zero value.
@@ -80,7 +90,8 @@ func (m *Model) Find(at Place, window *browser.Window) (*web.Lesson, Place, erro
 			step, matches = matchesOldName(l, at)
 		}
 		if matches {
-			return &m.Lessons[i], Place{l.Name, replacementStep(l, step), at.Link, at.Question}, nil
+			at.Name, at.Step = l.Name, replacementStep(l, step)
+			return &m.Lessons[i], at, nil
 		}
 	}
 	if at.Link {

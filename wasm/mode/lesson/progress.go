@@ -2,16 +2,25 @@ package lesson
 
 import "glassraft/wasm/mode/course"
 
-// RecordProgress records how far the reader is in a lesson of the course. Merely opening a link to a step doesn't count
-// as progress. readStored returns the progress in the browser's storage, which all tabs share.
+// takenLesson returns the name of the lesson in which the reader makes progress. It is "" for a look-up, and for a
+// lesson that is not in the course.
+func (s *Mode) takenLesson() string {
+	if s.isLookUp {
+		return ""
+	}
+	return s.player.Lesson
+}
+
+// RecordProgress records how far the reader is in the lesson that they are taking. Merely opening a link to a step
+// doesn't count as progress. readStored returns the progress in the browser's storage, which all tabs share.
 func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	p, mode := m.Player(), m.Mode()
-	if p.Lesson == "" {
+	if mode.takenLesson() == "" {
 		return
 	}
 	step, last := max(p.Step(), 1), mode.lastStep
 	mode.lastStep = step
-	// A reload or a link has opened this step, so the reader isn't starting again.
+	// A link has opened this step, so the reader isn't starting again.
 	isResumed := step > 1 && m.IsAtLinkedStep()
 	if last == 0 && !isResumed {
 		mode.lastStoredStep = readStored(p.Lesson).Step
@@ -22,7 +31,7 @@ func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 		return
 	}
 	mode.linkedStep = 0
-	m.course.RecordVisit(p.Lesson, step)
+	m.course.RecordVisit(p.Lesson)
 	if step != last {
 		m.recordStep(step, step > last, readStored(p.Lesson))
 	}

@@ -7,8 +7,8 @@ import (
 
 // This file scores a quiz of the course. Package course keeps the attempts.
 
-// IsQuiz reports whether the open lesson is a quiz of the course.
-func (m *Model) IsQuiz() bool { return m.Player().Lesson != "" && m.Player().RefersToLessons() }
+// IsQuiz reports whether the reader is taking a quiz of the course.
+func (m *Model) IsQuiz() bool { return m.Mode().takenLesson() != "" && m.Player().RefersToLessons() }
 
 // HasFinalVerdict reports whether the question at a step of a quiz already has its verdict in the current attempt.
 func (m *Model) HasFinalVerdict(step int) bool {

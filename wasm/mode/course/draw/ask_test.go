@@ -43,7 +43,7 @@ func TestAskingOpensAnAnswerAndBackReturns(t *testing.T) {
 	after(app.Act{ID: action.OpenAnswer})
 	require.Equal(t, "lesson.first-election.3", m.Lessons.Link())
 	require.Contains(t, scenetest.Words(m, "lesson.asked"), "A red zebra?")
-	require.Equal(t, "lesson.first-election.3", m.Navigation.Location().Fragment)
+	require.Equal(t, "lesson.first-election.3.lookup", m.Navigation.Location().Fragment)
 	require.Contains(t, after(app.OpenLink{Fragment: "course"}), "The 2 closest questions")
 	require.Empty(t, m.Course.EncodeProgress())
 	field, _ := scenetest.Find(scene.Draw(m), "course.query")
@@ -106,42 +106,4 @@ func TestThePaletteFindsALessonByItsTitle(t *testing.T) {
 	m.Course.Lessons = web.Lessons()
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Contains(t, m.Course.Lesson(m.Lessons.Position().Name).Title, "Disruptive servers")
-}
-
-func TestReadingAnAnswerDoesNotMoveContinue(t *testing.T) {
-	t.Parallel()
-	m := pagetest.StartedWith(t, "", "lesson.first-election")
-	m.Appearance.ReducedMotion = true
-	path := m.Course.Path().Lessons
-	later := path[len(path)-2].Name
-	m.Course.Questions = []web.Question{{ID: "q", Lesson: later, Anchor: "2"}}
-	pagetest.Act(t, m, action.LessonNext, "")
-
-	pagetest.Send(t, m, app.OpenLink{Fragment: "ask.q"})
-	require.Equal(t, later, m.Lessons.Player().Lesson)
-	for !m.Lessons.Player().Slide().Finished {
-		pagetest.Act(t, m, action.LessonNext, "")
-		require.Equal(t, "first-election", m.Course.Path().Next.Name)
-	}
-	m.Course.RecordRead("first-election")
-	require.Equal(t, path[1].Name, m.Course.Path().Next.Name)
-
-	pagetest.Act(t, m, action.LessonGoTo, "1")
-	require.Equal(t, path[len(path)-1].Name, m.Course.Path().Next.Name, "the reader has now chosen to take that lesson")
-}
-
-func TestContinueFollowsALessonThatIsResumedAfterALookUp(t *testing.T) {
-	t.Parallel()
-	m := pagetest.StartedWith(t, "", "lesson.first-election")
-	m.Appearance.ReducedMotion = true
-	later := m.Course.Path().Lessons[2].Name
-	m.Course.Questions = []web.Question{{ID: "q", Lesson: later, Anchor: "2"}}
-	pagetest.Act(t, m, action.LessonNext, "")
-	pagetest.Send(t, m, app.OpenLink{Fragment: "ask.q"})
-	pagetest.Act(t, m, action.LessonGoTo, "6")
-	require.Equal(t, "first-election", m.Course.Path().Next.Name)
-
-	pagetest.Act(t, m, action.OpenLesson, later)
-	require.Equal(t, 6, m.Lessons.Player().Step())
-	require.Equal(t, later, m.Course.Path().Next.Name)
 }

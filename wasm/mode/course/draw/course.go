@@ -74,7 +74,9 @@ func drawCourseHead(b *ui.Builder, m *app.Model, page string, path course.Path) 
 	// Omit the Back button if the primary button already returns to the lesson that is open behind the course page,
 	// unless the editor is open.
 	covered := m.Session.Mode().Bookmark()
-	bigButtonLeadsBack := course.IsLink(covered.Link) && course.ParseLink(covered.Link).Name == path.Next.Name && !covered.OwnEvents
+	at := course.ParseLink(covered.Link)
+	isTaken := course.IsLink(covered.Link) && !at.IsLookUp
+	bigButtonLeadsBack := isTaken && at.Name == path.Next.Name && !covered.OwnEvents
 	if !bigButtonLeadsBack || m.Editor.Open {
 		drawCourseBack(b, m, head)
 	}

@@ -12,7 +12,7 @@ import (
 // drawLessonEnd says what the reader has learned, and what comes next. If they have left questions open, a button leads
 // to the first of those.
 func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
-	if m.Lessons.IsAtLinkedStep() { // The reader has jumped here without reading the lesson.
+	if m.Lessons.IsAtLinkedStep() || m.Lessons.IsLookUp() { // The reader has not taken the lesson.
 		drawLogsButton(b, m, parent)
 		return
 	}

@@ -47,7 +47,7 @@ func drawQuizResult(b *ui.Builder, m *app.Model, parent string) {
 func drawTeachingLesson(b *ui.Builder, m *app.Model, parent, key, name string) {
 	title, link := cmp.Or(m.Course.Lesson(name).Title, name), m.Course.ResumeLink(name)
 	b.Text(parent, key, "a", say.Fill("Lesson: “{lesson}”", title), "class", "link", "href", "#"+link,
-		"data-act", string(action.OpenLesson), "data-arg", link, "data-testid", "lesson-taught")
+		"data-act", string(action.OpenLesson), "data-arg", name, "data-testid", "lesson-taught")
 }
 
 // drawPracticeNote tells the reader if their answer to the current question can no longer change the score.
