@@ -27,7 +27,6 @@ jobs:
           - test-browsers BROWSERS=webkit
           - test-slides test-lighthouse
           - test-etcd
-          - test-faults
           - --keep-going test-long
           - fuzz
     env:
