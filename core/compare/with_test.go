@@ -31,7 +31,11 @@ func TestWith(t *testing.T) {
 			f := parse(t, test.script)
 			for _, changes := range test.changes {
 				var err error
-				f, err = compare.With(f, changes)
+				if changes == "etcd" {
+					f, err = compare.OnEtcd(f)
+				} else {
+					f, err = compare.With(f, changes)
+				}
 				require.NoError(t, err)
 			}
 			require.Contains(t, f.String(), test.want)

@@ -133,8 +133,9 @@ func visitComparisons(r *reader) {
 		r.do(action.WhatIf, "")
 		r.send(app.Input{Field: "more", Text: options})
 		r.send(app.Submit{})
-		require.NotNil(r.t, r.WhatIf.Comparison())
-		r.do(action.ShowMoment, "1:1:0")
+		r.send(app.Animate{})
+		require.True(r.t, r.WhatIf.IsAnswered())
+		r.do(action.ShowMoment, "1:1:0:false")
 	}
 }
 

@@ -1,0 +1,81 @@
+package compare
+
+import (
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/say"
+)
+
+// namedSettings lists the settings that have a name in prose. The others are quoted as a script writes them.
+var namedSettings = []struct {
+	names    []string // in scripts
+	template say.Text // "" for a switch, whose value is its name, or "" if it is off
+	value    func(core.Config) say.Text
+}{
+	{[]string{"prevote"}, "", func(c core.Config) say.Text { return when(c.Options.PreVote, "PreVote") }},
+	{[]string{"read-only"}, "", func(c core.Config) say.Text { return when(c.Options.LeaseReads, "lease reads") }},
+	{[]string{"checkquorum"}, "", func(c core.Config) say.Text { return when(c.Options.CheckQuorum, "CheckQuorum") }},
+	{[]string{"election-tick", "election-tick-top"}, "with an election timeout of {time}", func(c core.Config) say.Text {
+		shortest, longest := c.Options.ElectionTick, c.Options.ElectionTickTop
+		if longest == 2*shortest-1 {
+			longest = shortest
+		}
+		return timeRange(core.Time(shortest)*c.TickInterval, core.Time(longest)*c.TickInterval)
+	}},
+	{[]string{"heartbeat-tick"}, "with a heartbeat every {time}", func(c core.Config) say.Text {
+		interval := core.Time(c.Options.HeartbeatTick) * c.TickInterval
+		return timeRange(interval, interval)
+	}},
+	{[]string{"latency-min-us", "latency-max-us"}, "with a network delay of {time}", func(c core.Config) say.Text {
+		return timeRange(c.Link.LatencyMin, c.Link.LatencyMax)
+	}},
+	{[]string{"write-min-us", "write-max-us"}, "with disk writes of {time}", func(c core.Config) say.Text {
+		return timeRange(c.Disk.WriteMin, c.Disk.WriteMax)
+	}},
+}
+
+func settingDifferences(configs [2]core.Config) (list []difference) {
+	named := []string{"seed"} // Both sides get the same seeds.
+	for _, s := range namedSettings {
+		named = append(named, s.names...)
+		switch a, b := s.value(configs[A]), s.value(configs[B]); {
+		case a == b:
+		case s.template == "":
+			list = append(list, either(a, b))
+		default:
+			list = append(list, changed(s.template, a, b))
+		}
+	}
+	for _, name := range core.ConfigNames() {
+		if a, b := written(configs[A], name), written(configs[B], name); a != b && !slices.Contains(named, name) {
+			list = append(list, either(a, b))
+		}
+	}
+	return list
+}
+
+// written returns a setting as the config line has it, or "" if it is left out there.
+func written(config core.Config, name string) say.Text {
+	for setting := range strings.FieldsSeq(config.String()) {
+		if strings.HasPrefix(setting, name+"=") {
+			return quoted([]string{setting})
+		}
+	}
+	return ""
+}
+
+func when(isOn bool, name say.Text) say.Text {
+	if isOn {
+		return name
+	}
+	return ""
+}
+
+func timeRange(least, most core.Time) say.Text {
+	if least == most {
+		return say.Fill("{time} ms", milliseconds(least))
+	}
+	return say.Fill("{shortest} to {longest} ms", milliseconds(least), milliseconds(most))
+}

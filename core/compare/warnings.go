@@ -1,0 +1,91 @@
+package compare
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/script"
+)
+
+// AwaitLeader is the command that lets a script's measuring start after the first election.
+const AwaitLeader = "run until leader != none"
+
+// Warnings returns what the reader must know before trusting the figures.
+func (c *Comparison) Warnings() (warnings []say.Text) {
+	counted, _ := c.Observed()
+	if counted < len(c.Repeats) && counted > 0 {
+		warnings = append(warnings, say.Count(len(c.Repeats)-counted,
+			"{n} repeat doesn’t count, because a command failed. It may be the worst one.",
+			"{n} repeats don’t count, because a command failed. They may be the worst ones."))
+	}
+	if counted >= pairsMin && c.Rows[writeOutage].Verdict == Unmeasured {
+		warnings = append(warnings, say.Fill("The write outage isn’t measured, because no client keeps writing. Add “{command}” before the faults.",
+			say.Verbatim("add-clients 3")))
+	}
+	neverEnds := func(r Row) bool { return r.isOutage && r.Mean[A].IsCutOff && r.Mean[B].IsCutOff }
+	if slices.ContainsFunc(c.Rows, neverEnds) {
+		warnings = append(warnings, say.Text("On both sides, some runs end in an outage, so nobody knows which would last longer."))
+	}
+	hasLeases := func(o core.Options) bool { return o.LeaseReads }
+	isExposed := slices.ContainsFunc(c.Incidents, func(i Incident) bool { return i.What == deposedLeader })
+	if !isExposed && slices.ContainsFunc(slices.Concat(nodeOptions(c.Scripts[A]), nodeOptions(c.Scripts[B])), hasLeases) {
+		warnings = append(warnings, say.Text("Lease reads can be stale if a leader is cut off or frozen, although no repeat came to that."))
+	}
+	names := c.Names()
+	for _, describe := range []func(side int) say.Text{c.rareOutage, c.firstElection, c.ignoredDiskTimes, c.fixedSeed} {
+		texts := [2]say.Text{describe(A), describe(B)}
+		if texts[A] == texts[B] && texts[A] != "" {
+			warnings = append(warnings, say.Fill("On both sides, {warning}", texts[A]))
+			continue
+		}
+		for side, text := range texts {
+			if text != "" {
+				warnings = append(warnings, say.Fill("{side}, {warning}", say.Capitalise(names[side]), text))
+			}
+		}
+	}
+	return warnings
+}
+
+// rareOutage describes an outage that most repeats don't have, because its mean says little.
+func (c *Comparison) rareOutage(side int) say.Text {
+	r := c.Outage()
+	count, repeats := r.aboveZero(side), len(r.Points[side])
+	if count == 0 || 2*count > repeats {
+		return ""
+	}
+	return say.Fill("there is an outage in only {count} of {repeats} repeats, but the worst one lasts {time}.", count, repeats, r.Format(r.Worst[side].Value))
+}
+
+func (c *Comparison) firstElection(side int) say.Text {
+	for _, r := range c.Repeats {
+		if line := r.Sides[side].leaderlessLine; line != 0 {
+			return say.Fill("the first election counts as an outage. To leave it out, add “{command}” before line {line}.", say.Verbatim(AwaitLeader), line)
+		}
+	}
+	return ""
+}
+
+// ignoredDiskTimes warns if a side's writes take no time, although it sets disk times or those of the other side take time.
+func (c *Comparison) ignoredDiskTimes(side int) say.Text {
+	isInstant := func(o core.Options) bool { return !o.WritesTakeTime() }
+	own, other := c.Scripts[side], c.Scripts[1-side]
+	shouldMatter := own.Config.Disk != core.BaseConfig().Disk || !slices.ContainsFunc(nodeOptions(other), isInstant)
+	if c.Repeats[0].Sides[side].ignoredDiskTime || shouldMatter && slices.ContainsFunc(nodeOptions(own), isInstant) {
+		return say.Fill("disk times have no effect, because writes take no time. Set {option} or {other}.",
+			say.Verbatim("blocking-writes=true"), say.Verbatim("async-storage-writes=true"))
+	}
+	return ""
+}
+
+func (c *Comparison) fixedSeed(side int) say.Text {
+	for _, command := range c.Scripts[side].Commands {
+		weather, _ := command.Action.(script.SetWeather)
+		options, _ := eventOf(command).(core.SetOptions)
+		if weather.Seed != 0 || options.Seed != nil {
+			return say.Fill("line {line} sets a seed, so its random choices are the same in every repeat.", command.Line)
+		}
+	}
+	return ""
+}
