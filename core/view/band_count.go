@@ -67,12 +67,4 @@ func (k *bandState) holders(c *core.Cluster) (nodes nodeset.Set) {
 }
 
 // leader returns the leader with the highest term among those that have the entry in their logs, or nil.
-func (k *bandState) leader(c *core.Cluster) (leader *core.Node) {
-	for _, n := range c.Nodes() {
-		isNewer := n.IsLeader() && (leader == nil || n.State().Term > leader.State().Term)
-		if isNewer && k.isInLogOf(n) {
-			leader = n
-		}
-	}
-	return leader
-}
+func (k *bandState) leader(c *core.Cluster) *core.Node { return c.Leader(k.isInLogOf) }

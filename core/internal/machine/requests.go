@@ -36,7 +36,8 @@ func (m *Checker) Adapt(e core.Event, seed uint64, c *core.Cluster) core.Event {
 	if !slices.Contains(m.Requests, proposal.Request) {
 		proposal.Request = m.Requests[draw(0, uint64(len(m.Requests)))]
 	}
-	if n := newestLeader(c); n != nil && draw(4, keepNodeOneIn) != 0 {
+	acceptsRequests := func(n *core.Node) bool { return !n.Frozen() }
+	if n := c.Leader(acceptsRequests); n != nil && draw(4, keepNodeOneIn) != 0 {
 		proposal.Node = n.ID()
 	}
 	key, isRead := KeyOfRead(proposal.Request)
@@ -79,16 +80,6 @@ func (s *Spec) listedKey(key string) string {
 		}
 	}
 	return key
-}
-
-// newestLeader returns the leader with the highest term, or nil. It ignores frozen nodes, which accept no requests.
-func newestLeader(c *core.Cluster) (leader *core.Node) {
-	for _, n := range c.Nodes() {
-		if n.IsLeader() && !n.Frozen() && (leader == nil || n.State().Term > leader.State().Term) {
-			leader = n
-		}
-	}
-	return leader
 }
 
 // drawMachineRequest selects this package's stream of random numbers in core.Draw. It is large so that it can't collide

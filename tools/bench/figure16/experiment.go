@@ -157,21 +157,11 @@ func (x *experiment) runUntil(until core.Time, done func() bool) (bool, error) {
 	return true, nil
 }
 
-// leader returns the leader of the latest term that has one, or nil if there is none.
-func (x *experiment) leader() (leader *core.Node) {
-	for _, n := range x.cluster.Nodes() {
-		if n.IsLeader() && (leader == nil || n.State().Term > leader.State().Term) {
-			leader = n
-		}
-	}
-	return leader
-}
-
 // isSettled reports whether every node is up, follows one leader and has applied the leader's whole
 // log, and whether the leader knows that. Only then does the leader send each new entry to every
 // follower at once (tracker.StateReplicate).
 func (x *experiment) isSettled() bool {
-	leader := x.leader()
+	leader := x.cluster.Leader(nil)
 	if leader == nil {
 		return false
 	}

@@ -78,7 +78,7 @@ func (x *experiment) settle() error {
 
 // runTrial crashes the leader of a settled cluster and waits for a new one.
 func (x *experiment) runTrial() (Trial, error) {
-	leader := x.leader()
+	leader := x.cluster.Leader(nil)
 	term := leader.State().Term
 	if !x.options.EqualLogs {
 		if err := x.makeLogsUnequal(leader); err != nil {
@@ -106,12 +106,12 @@ func (x *experiment) runTrial() (Trial, error) {
 	}
 	x.lastIndexMax, x.firstCandidate, x.firstCandidateCannotWin = nil, 0, false
 	elected, err := x.runUntil(crashAt+x.options.DowntimeMax, func() bool {
-		n := x.leader()
+		n := x.cluster.Leader(nil)
 		return n != nil && n.State().Term > term
 	})
 	t := Trial{Crashed: leader.ID(), Hopeless: x.firstCandidateCannotWin, Downtime: x.options.DowntimeMax}
 	if elected {
-		n := x.leader()
+		n := x.cluster.Leader(nil)
 		t.Elected, t.Terms, t.Downtime = n.ID(), int(n.State().Term-term), x.now-crashAt
 	}
 	return t, err
