@@ -130,7 +130,7 @@ func TestTheLinkOpensAtTheViolation(t *testing.T) {
 	t.Parallel()
 	output := requireFailure(t, "Linearizability", func(t testing.TB) { readStaleValue(New(t, 3, "without=read-majority")) })
 	t.Log(output)
-	short, err := base64.RawURLEncoding.DecodeString(regexp.MustCompile(`#run2\.\d+\.(.+)`).FindStringSubmatch(output)[1])
+	short, err := base64.RawURLEncoding.DecodeString(regexp.MustCompile(`#run\d\.\d+\.(.+)`).FindStringSubmatch(output)[1])
 	require.NoError(t, err)
 	run, err := script.LoadShort(short, func() core.Observer { return check.New() }, nil)
 	require.NoError(t, err)

@@ -25,6 +25,7 @@
 //   - The current event is the one that led to the current position.
 //   - The line is the current branch, including the events ahead that [History.Forward] would redo.
 //   - An observer is a core.Observer, such as a check.Checker. It sees every event, and is rewound with the cluster.
+//   - An [Origin] says who caused an event, such as the user or the scheduler. [History.DoAs] records it.
 //   - A [Mark] summarises one event for the web app's timeline, which has a lane for each node and an arrow for each
 //     message. Its [Milestones] are the notable changes that the event caused.
 package history

@@ -313,16 +313,6 @@ func (w Weather) crashEvent(n *core.Node, how core.CrashKind, t core.Time) core.
 	return core.Crash{Node: n.ID(), How: how, Keep: keep}
 }
 
-// HasRandomFaults reports whether rough or cruel weather is at work in a cluster. Only events are saved, so it recognises
-// such weather by the link settings that it prescribes.
-func HasRandomFaults(c *core.Cluster) bool {
-	isAddedTo := func(base core.Link) bool {
-		rough, cruel := Weather{Hostility: Rough}.linkSettings(base), Weather{Hostility: Cruel}.linkSettings(base)
-		return c.UsualLink() != base && (c.UsualLink() == rough || c.UsualLink() == cruel)
-	}
-	return isAddedTo(c.Config().Link) || isAddedTo(c.ChosenLink())
-}
-
 // HasChosenLink reports whether the default link settings were changed, other than by a weather. Without KeepsLinks, a
 // weather's event is the same as a user's, so it recognises that event by its settings.
 func HasChosenLink(c *core.Cluster) bool {

@@ -26,6 +26,7 @@ func (r *Runner) replayWithoutBreaks() error {
 		return fmt.Errorf("%w: no driver here breaks its contract", core.ErrNothingNew)
 	}
 	events := r.history.Events()
+	line := slices.Clone(r.history.Line()[:len(events)])
 	if err := r.history.Seek(history.Start); err != nil {
 		return err
 	}
@@ -35,8 +36,8 @@ func (r *Runner) replayWithoutBreaks() error {
 		return err
 	}
 	skipped := 0
-	for _, e := range events {
-		err := r.doEvent(e)
+	for i, e := range events {
+		err := r.doEventAs(r.history.Origin(line[i]), e)
 		if err != nil && (r.stopErr != nil || errors.Is(err, history.ErrFull)) {
 			return err
 		}

@@ -45,7 +45,7 @@ func (r *Runner) yieldWeatherTo(e core.Event) error {
 	if c.Now() >= w.Until {
 		// A run command may have stopped just before the repairs, which can't tell this fault from the random ones.
 		isRepaired := func(*core.Cluster) bool { return w.Next(c) == nil || isScheduled() }
-		done, err := r.weather.Run(c, r.doEvent, isRepaired, runEventsMax)
+		done, err := r.weather.Run(c, r.doScheduled, isRepaired, runEventsMax)
 		r.endWeatherIfRepaired()
 		return convertCapError(done, err)
 	}

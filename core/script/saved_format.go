@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,8 +17,9 @@ import (
 
 // These constants define the format of saved histories, which docs/formats.md describes.
 //
-// A saved history is a list of lines: events, seeks ("at N", which moves to the Nth event of the file) and fingerprints
-// (hashes of the effects so far). Four things ensure that old files still load correctly after the code changes:
+// A saved history is a list of lines: events, their origins, seeks ("at N", which moves to the Nth event of the file)
+// and fingerprints (hashes of the effects so far). Four things ensure that old files still load correctly after the
+// code changes:
 //
 //   - A file lists every option that differs from core.BaseConfig and core.BaseClient, which never change. So
 //     core.Defaults is free to change.
@@ -29,7 +31,6 @@ import (
 
 const (
 	saveMagic          = "glassraft history"
-	saveVersion        = "2"
 	engineKeyword      = "engine"
 	seekKeyword        = "at"
 	fingerprintKeyword = "fingerprint"
@@ -43,6 +44,24 @@ const (
 	// uncompressed. It has room for history.EventsMax events of usual length.
 	SaveBytesMax = 64 << 20
 )
+
+// saveVersions are the versions of the format that Load reads.
+var saveVersions = []string{"1", "2", "3", "4"}
+
+// versionOf returns the lowest version of the format that can hold the lines, so that earlier releases can open as many
+// runs as possible.
+func versionOf(lines []byte) string {
+	has := func(keyword string) bool {
+		return bytes.HasPrefix(lines, []byte(keyword+" ")) || bytes.Contains(lines, []byte("\n"+keyword+" "))
+	}
+	switch {
+	case has(actorKeyword), has(scheduleKeyword), has(scriptsKeyword):
+		return "4"
+	case has(core.KindSetOptions.String()), has(whatIfKeyword), bytes.Contains(lines, []byte(" weather=true\n")):
+		return "3"
+	}
+	return "2"
+}
 
 // ErrDamaged is returned for data that Save didn't write, or that was changed since.
 var ErrDamaged = errors.New("damaged history")
@@ -58,12 +77,13 @@ func appendHeader(text []byte, config core.Config) []byte {
 	return fmt.Appendf(text, "%s %d\n%s%v\n", engineKeyword, core.Engine, configVerb, config)
 }
 
-// appendEvent appends an event's line, preceded by a seek if its parent is not the previous event. A fingerprint
-// follows if hasFingerprint says so. (appendSeek adds the fingerprint at the end of a branch.)
+// appendEvent appends an event's line, preceded by a seek if its parent is not the previous event, and by any change of
+// origin. A fingerprint follows if hasFingerprint says so. (appendSeek adds the fingerprint at the end of a branch.)
 func appendEvent(text []byte, h *history.History, id history.EventID) []byte {
 	if parent := h.Parent(id); parent != id-1 {
 		text = appendSeek(text, h, id-1, parent)
 	}
+	text = appendOrigin(text, h.Origin(id-1), h.Origin(id))
 	text = append(text, h.Event(id).String()...)
 	text = append(text, '\n')
 	if hasFingerprint(id) {
@@ -105,8 +125,8 @@ func unpack(saved []byte) (text string, isCut bool, err error) {
 		return "", false, fmt.Errorf("%w: it does not begin with %q", ErrDamaged, saveMagic)
 	}
 	version, rest, _ := strings.Cut(rest, " ")
-	if version != "1" && version != saveVersion && version != whatIfVersion {
-		return "", false, fmt.Errorf("the saved run has version %q, but this program only reads versions 1 to %s", version, whatIfVersion)
+	if !slices.Contains(saveVersions, version) {
+		return "", false, fmt.Errorf("the saved run has version %q, but this program only reads versions 1 to %s", version, slices.Max(saveVersions))
 	}
 	sum, size, _ := strings.Cut(rest, " ")
 	sum, hasSum := strings.CutPrefix(sum, "crc32=")

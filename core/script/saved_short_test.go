@@ -157,6 +157,7 @@ func FuzzLoadShort(f *testing.F) {
 	f.Add("config seed=1\nadd-nodes 1 voters=(1)\ntick 1 count=20\nat 1\n", false)
 	f.Add("config seed=1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\ndeliver 1.1\ndeliver 1.2\nat 4\n", false)
 	f.Add(string(script.SaveShort(h)), true)
+	f.Add(withOrigins, false)
 	f.Fuzz(func(t *testing.T, text string, raw bool) {
 		saved := []byte(text)
 		if !raw {
@@ -169,5 +170,7 @@ func FuzzLoadShort(f *testing.F) {
 		back, err := script.LoadShort(script.SaveShort(h), nil, nil)
 		require.NoError(t, err)
 		require.Equal(t, outline(h), outline(back))
+		require.Equal(t, originsOf(h), originsOf(back))
+		require.Equal(t, h.WhatIf().Scripts, back.WhatIf().Scripts)
 	})
 }

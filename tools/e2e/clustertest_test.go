@@ -20,7 +20,7 @@ func TestLinkOfAFailedGoTestShowsTheViolation(t *testing.T) {
 		c.Read(1, "x")
 	})
 	require.True(t, failed)
-	p := startPageAt(t, nil, regexp.MustCompile(`#run2\S+`).FindString(output))
+	p := startPageAt(t, nil, regexp.MustCompile(`#run\d\S+`).FindString(output))
 	p.waitText("safety", "violated")
 	reason := regexp.MustCompile(`violates Linearizability: (.+)`).FindStringSubmatch(output)[1]
 	require.Contains(t, evaluate[string](p, "document.body.innerText"), reason)

@@ -37,7 +37,7 @@ func TestLinkOpensInAFreshBrowser(t *testing.T) {
 	p.call("back(2)")
 	was, script := p.position(), evaluate[string](p, "glassraft.script()")
 	link := p.shareLink()
-	require.True(t, strings.HasPrefix(link, p.URL+"#run2."), link)
+	require.True(t, strings.HasPrefix(link, p.URL+"#run4."), link)
 
 	_, fragment, _ := strings.Cut(link, "#")
 	q := startPageAt(t, nil, "#"+fragment[:60]+"%0D%0A"+fragment[60:]+").")

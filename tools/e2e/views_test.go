@@ -50,7 +50,7 @@ func TestSlowTheViewStaysWithTheRun(t *testing.T) {
 			requireSame(p, "window")
 
 			_, fragment, _ := strings.Cut(p.shareLink(), "#")
-			require.Regexp(t, `^run2\.\d+\.[\w-]+`+regexp.QuoteMeta(ending)+`$`, fragment)
+			require.Regexp(t, `^run4\.\d+\.[\w-]+`+regexp.QuoteMeta(ending)+`$`, fragment)
 			requireSame(startPageAt(t, nil, "#"+fragment, reducedMotion, viewport(1280, 720)), "window")
 
 			p.press("share-way-embed")

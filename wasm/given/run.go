@@ -34,6 +34,7 @@ func play(plan []reign, logs []Log, config core.Config, newObserver func() core.
 	everyone := firstNodes(len(logs))
 	r := &scriptedRun{runner: script.NewRunnerIn(h, &script.File{}), everyone: everyone, side: everyone}
 	r.runner.Mute()
+	r.runner.SetActor(history.GivenLogs)
 	r.text.WriteString(script.Format(config, nil))
 	r.do("log-level none")
 	nodes := core.AddNodes{Count: len(logs), Voters: everyone.ids()}
@@ -48,7 +49,6 @@ func play(plan []reign, logs []Log, config core.Config, newObserver func() core.
 		before = next.after
 	}
 
-	// What if recognises the end of the construction by these restarts; see compare.ForkOf.
 	r.comment("All nodes restart, so that nobody leads.")
 	r.do("power-cut")
 	r.connect(everyone)

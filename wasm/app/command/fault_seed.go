@@ -11,9 +11,9 @@ const (
 	trialEventsMax   = 5_000      // a seed is skipped if it causes no fault within this many events
 )
 
-// FaultSeed chooses the seed for random faults that start now. For the Rough level, it looks for the first seed that
+// faultSeed chooses the seed for random faults that start now. For the Rough level, it looks for the first seed that
 // causes a crash or a partition within firstFaultWithin, so that the user soon sees a fault. Other levels get seed 1.
-func FaultSeed(c *core.Cluster, level schedule.Hostility, duration core.Time) uint64 {
+func faultSeed(c *core.Cluster, level schedule.Hostility, duration core.Time) uint64 {
 	w := schedule.Weather{Hostility: level, Seed: 1, Until: c.Now() + duration, KeepsLinks: true}
 	for level == schedule.Rough && w.Seed < seedsMax && !hasEarlyFault(c, w) {
 		w.Seed++

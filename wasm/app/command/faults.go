@@ -154,7 +154,7 @@ func (m *Model) setFaults(v action.Values) ([]script.Action, error) {
 		if err := cmp.Or(levelErr, durationErr); err != nil {
 			return nil, err
 		}
-		faults.Hostility, faults.Seed, faults.For = level, FaultSeed(m.session.History().Cluster(), level, duration), duration
+		faults.Hostility, faults.Seed, faults.For = level, faultSeed(m.session.History().Cluster(), level, duration), duration
 	}
 	var commands []script.Action
 	if m.session.History().Cluster().ChosenLink() != usual {

@@ -3,7 +3,7 @@
 //
 // There are four formats:
 //
-//	run2.LENGTH.DATA          a run, optionally followed by a full stop and the name of a view; run3 if it needs that
+//	run4.LENGTH.DATA          a run, optionally followed by a full stop and the name of a view; run1 to run3 are older
 //	lesson1.STEP.LENGTH.DATA  a lesson that is not in the course
 //	result1.LENGTH.DATA       a challenge result, which a student hands in
 //	given1.NODES.LOGS         given logs: Raft logs that a user has entered, in plain text (see wasm/given)

@@ -19,7 +19,7 @@ const (
 )
 
 // runVersions are the versions of links that can be opened: see docs/formats.md
-var runVersions = []string{"1", "2", "3"}
+var runVersions = []string{"1", "2", "3", "4"}
 
 var (
 	// ErrRunTooLong means that a run is too long for a link.

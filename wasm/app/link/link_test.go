@@ -31,7 +31,7 @@ func TestUnwrapRepairsWhatItCanAndSaysWhatIsWrong(t *testing.T) {
 		"a full stop inside":   {"run2.4.YW.Jj", ""},
 		"the longest":          {padded(100_000), ""},
 		"too long":             {padded(100_001), "this link cannot be opened: it has 100001 characters, but the limit is 100000"},
-		"another version":      {"run4.4.YWJj", "this link cannot be opened: it was made by another version of Glassraft"},
+		"another version":      {"run5.4.YWJj", "this link cannot be opened: it was made by another version of Glassraft"},
 		"no length":            {"run2.x.YWJj", damaged},
 		"not base64":           {"run2.1.Y", damaged},
 		"cut short":            {"run2.4.YWJ", "this link cannot be opened: it has been cut short (3 of 4 characters are left); ask for it again, or for a file"},

@@ -105,7 +105,7 @@ func (m *Model) openBranch(job Job, events string) error {
 		if err != nil {
 			return err
 		}
-		if _, err := h.Do(e); err != nil {
+		if _, err := h.DoAs(history.Origin{Actor: history.Setup}, e); err != nil {
 			return err
 		}
 	}

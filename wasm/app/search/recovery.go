@@ -6,6 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/history"
 	"glassraft/core/recovery"
 	"glassraft/core/say"
 	"glassraft/core/say/english"
@@ -192,14 +193,15 @@ func (m *Model) playQuiet(name string) error {
 	}
 	h := m.session.History()
 	first := h.Depth(h.At()) + 1
+	run := history.Acting{History: h, Actor: history.Setup}
 	return h.Try(func() error {
-		v, err := recovery.Heal(h, m.checker(), healing)
+		v, err := recovery.Heal(run, m.checker(), healing)
 		if err != nil {
 			return err
 		}
 		if settings != nil && !slices.Equal(settings, linkSettings(h.Cluster())) {
 			for _, e := range settings {
-				if _, err := h.Do(e); err != nil {
+				if _, err := run.Do(e); err != nil {
 					return err
 				}
 			}

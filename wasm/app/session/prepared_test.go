@@ -41,7 +41,7 @@ func startedFrom(t *testing.T, logs, options string) *app.Model {
 	require.NoError(t, err)
 	m := pagetest.Page(t, 3)
 	m.Session.Play()
-	require.NoError(t, m.Session.StartGiven(answer.Run))
+	require.NoError(t, m.Session.Start(script.NewRunnerIn(answer.Run, &script.File{})))
 	require.NoError(t, m.Session.UpdateDescription())
 	return m
 }

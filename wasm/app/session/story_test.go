@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/history"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/apptest"
 )
@@ -26,7 +27,7 @@ func TestTheStorySaysYouOnlyForTheUsersActions(t *testing.T) {
 	require.NoError(t, p.Session.Load(withLeader+"pause 2\n"))
 	p.Run(t, "pause 3", "cut 1 2", "cut 2 1", "crash leader", "heal")
 	require.Equal(t, []string{
-		"S1 was told to campaign", "S1 won term 1", "S2 and S3 were frozen", "You cut the link between S1 and S2", "You crashed S1", "You healed the network",
+		"You told S1 to campaign", "S1 won term 1", "You froze S2 and S3", "You cut the link between S1 and S2", "You crashed S1", "You healed the network",
 	}, texts(p.Session.Story()))
 
 	p.Run(t, "hostility cruel seed=1", "run for 500ms")
@@ -34,8 +35,8 @@ func TestTheStorySaysYouOnlyForTheUsersActions(t *testing.T) {
 		require.NotContains(t, text, "You")
 	}
 
-	require.NoError(t, p.Session.Load(p.Session.Script()))
-	require.Contains(t, texts(p.Session.Story()), "S1 crashed", "a script doesn't say who acted")
+	require.NoError(t, p.Session.LoadAs(history.Setup, withLeader+"crash 1\n"))
+	require.Contains(t, texts(p.Session.Story()), "S1 crashed", "the script isn't the user's")
 }
 
 func TestTheStoryCoversTheWholeBranch(t *testing.T) {

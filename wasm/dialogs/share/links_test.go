@@ -60,7 +60,7 @@ func TestLinkHoldsTheRunAndThePlace(t *testing.T) {
 		require.NoError(t, m.Back(events/3))
 		fragment, err := m.Share.Fragment()
 		require.NoError(t, err)
-		require.Regexp(t, `^run2\.[0-9]+\.[A-Za-z0-9_-]*[A-Za-z0-9]$`, fragment)
+		require.Regexp(t, `^run4\.[0-9]+\.[A-Za-z0-9_-]*[A-Za-z0-9]$`, fragment)
 		back := pagetest.Animated(t)
 		require.NoError(t, back.Update(app.OpenLink{Fragment: fragment}))
 		require.Equal(t, m.TraceHash(), back.TraceHash())
@@ -118,7 +118,7 @@ func TestHostileLinksAreRefused(t *testing.T) {
 	changed[len(good)/2] ^= 1
 	for _, row := range []struct{ name, fragment, want string }{
 		{"nothing of ours", "top", "the part after its # has an unknown beginning"},
-		{"another version", "run4.4.AAAA", "it was made by another version of Glassraft"},
+		{"another version", "run5.4.AAAA", "it was made by another version of Glassraft"},
 		{"no length", "run1.", "it was damaged on its way"},
 		{"no number", "run1.x.AAAA", "it was damaged on its way"},
 		{"a huge length", "run1.99999999999999999999.AAAA", "it was damaged on its way"},
@@ -165,7 +165,7 @@ func TestSharingSaysWhetherItCopied(t *testing.T) {
 	require.NoError(t, x.Forward(10))
 	x.Act(action.Share)
 	link := x.Dialogs.Current.Values[share.ValueLink]
-	require.True(t, strings.HasPrefix(link, "https://example.org/#run2."), link)
+	require.True(t, strings.HasPrefix(link, "https://example.org/#run4."), link)
 	require.Equal(t, []browser.Copy{{Text: link}}, x.Clip)
 	require.Empty(t, x.Dialogs.Current.Values[share.ValueCopied], "not before the browser says so")
 	x.Send(app.Copied{Text: link})

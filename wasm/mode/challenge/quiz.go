@@ -153,7 +153,7 @@ func (m *Model) LeaveForRun() error {
 		events = events[:c.Event-1]
 	}
 	for _, e := range events {
-		if _, err := h.Do(e); err != nil {
+		if _, err := h.DoAs(history.Origin{Actor: history.Setup}, e); err != nil {
 			return err
 		}
 	}

@@ -12,18 +12,18 @@ import (
 
 // watchedRun is a challenge.Run that calls watch after each event.
 type watchedRun struct {
-	*history.History
+	history.Acting
 	watch func(*history.History) error
 }
 
 func (r watchedRun) Do(e core.Event) (core.Effects, error) {
-	effects, err := r.History.Do(e)
+	effects, err := r.Acting.Do(e)
 	return effects, cmp.Or(err, r.watch(r.History))
 }
 
 // recorder is a challenge.Run that records the events of moves, so that the list can say what each move did.
 type recorder struct {
-	*history.History
+	history.Acting
 	first  int // the number of events before the recorded ones
 	frame  *view.Frame
 	events []recordedEvent
@@ -38,13 +38,13 @@ type recordedEvent struct {
 }
 
 // newRecorder returns a recorder that starts at the current position of h.
-func newRecorder(h *history.History) *recorder {
-	return &recorder{History: h, first: h.Cluster().Events(), frame: view.Capture(h.Cluster())}
+func newRecorder(h *history.History, actor history.Actor) *recorder {
+	return &recorder{Acting: history.Acting{History: h, Actor: actor}, first: h.Cluster().Events(), frame: view.Capture(h.Cluster())}
 }
 
 // Do implements challenge.Run.
 func (r *recorder) Do(e core.Event) (core.Effects, error) {
-	effects, err := r.History.Do(e)
+	effects, err := r.Acting.Do(e)
 	if err != nil {
 		return nil, err
 	}

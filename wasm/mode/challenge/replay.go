@@ -35,7 +35,7 @@ func (m *Model) watchSolution() error {
 	if err := h.Seek(start.event); err != nil {
 		return err
 	}
-	run := newRecorder(h)
+	run := newRecorder(h, history.Setup)
 	a, err := start.PlayAll(run, s.Challenge.Solution)
 	if err != nil {
 		return say.Error("the challenge’s own solution doesn’t work: {reason}", err)
@@ -49,7 +49,7 @@ func (m *Model) replayWithRules() error {
 	if err := h.Seek(history.Start); err != nil {
 		return err
 	}
-	run := newRecorder(h)
+	run := newRecorder(h, history.Setup)
 	a, err := own.Again(run)
 	switch {
 	case err != nil:

@@ -222,10 +222,10 @@ func TestMistypedLinks(t *testing.T) {
 		},
 		challenge: {"challenge=heckler", "challenge/heckler", "challenges.heckler", "Challenge.heckler", "challenge"},
 		unknown: {
-			"who-may-lead", "leson.who-may-lead", "courses", "run", "running", "run.4.AAAA", "run=4.4.AAAA", "runs2.4.AAAA", "results",
+			"who-may-lead", "leson.who-may-lead", "courses", "run", "running", "run.4.AAAA", "run=5.4.AAAA", "runs2.4.AAAA", "results",
 			"result=2.4.AAAA",
 		},
-		version: {"lesson2.1.4.AAAA", "run4.4.AAAA", "run10%2E4%2EAAAA", "result2.4.AAAA"},
+		version: {"lesson2.1.4.AAAA", "run5.4.AAAA", "run10%2E4%2EAAAA", "result2.4.AAAA"},
 	} {
 		for _, link := range links {
 			t.Run(link, func(t *testing.T) {
@@ -314,5 +314,5 @@ func TestShareOffersTheLinkToTheLesson(t *testing.T) {
 	require.Contains(t, m.Window.TakeRequests(), browser.Request(browser.Copy{Text: link}))
 	require.NoError(t, m.Update(app.Copied{Text: link, Done: true}))
 	require.Equal(t, share.ValueLesson, m.Dialogs.Current.Values[share.ValueCopied])
-	require.True(t, strings.HasPrefix(m.Dialogs.Current.Values[share.ValueLink], "https://example.org/#run2."))
+	require.True(t, strings.HasPrefix(m.Dialogs.Current.Values[share.ValueLink], "https://example.org/#run4."))
 }

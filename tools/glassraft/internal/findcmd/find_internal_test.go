@@ -24,7 +24,7 @@ func TestFindPrintsAScriptThatHolds(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, result.Differences)
 	require.True(t, strings.HasSuffix(out, "\nexpect leaders = 2\n"), out)
-	require.Contains(t, errs, "http://127.0.0.1:8080/#run2.")
+	require.Contains(t, errs, "http://127.0.0.1:8080/#run4.")
 	_, again, _ := found(t, "-cores", "1", "leaders = 2")
 	require.Equal(t, out, again, "the result must not depend on the number of cores")
 	page, err := os.ReadFile("../../../../docs/find.md")
@@ -270,7 +270,7 @@ func TestShardsMakeUpTheWholeSearch(t *testing.T) {
 	require.Equal(t, whole[0].Found, merged.Found)
 
 	status, out, errs := found(t, append([]string{"-merge", "-page", "https://example.org/raft/"}, files...)...)
-	require.Contains(t, errs, "https://example.org/raft/#run2.")
+	require.Contains(t, errs, "https://example.org/raft/#run4.")
 	require.Equal(t, cli.StatusFailed, status)
 	require.Equal(t, whole[0].Found[0].Script, out)
 	require.Contains(t, errs, "split-votes = 30: never")

@@ -189,6 +189,7 @@ func (f *findCommand) pageLink(text string) string {
 		return ""
 	}
 	runner := script.NewRunnerIn(h, file)
+	runner.SetActor(history.Setup)
 	runner.Mute()
 	runner.Run()
 	fragment, err := link.Wrap(script.SaveShort(h))

@@ -5,12 +5,10 @@ import (
 	"strconv"
 
 	"glassraft/core"
-	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/narration/stop"
 	"glassraft/wasm/picture/diagram"
 	"glassraft/wasm/picture/panels"
 )
@@ -88,7 +86,7 @@ func (m *Model) loseArrow(id core.MsgID, fate diagram.Fate) error {
 	back := notice.NewButton("Other run", action.GoToBranch, strconv.Itoa(int(line[len(line)-1])))
 	back.TakesFocus = true
 	text := say.Text("In this run, the message is lost.")
-	if slices.ContainsFunc(line[fate.Delivered:], m.isActionOrFault) {
+	if slices.ContainsFunc(line[fate.Delivered:], m.session.History().IsAction) {
 		text = say.Text("In this run, the message is lost. Your later actions and faults are left out.")
 	}
 	if err := m.session.PlayInstead(fate.Delivered, core.Drop{Msg: id}); err != nil {
@@ -96,11 +94,4 @@ func (m *Model) loseArrow(id core.MsgID, fate diagram.Fate) error {
 	}
 	m.notices.Show(text, back)
 	return nil
-}
-
-// isActionOrFault reports whether an event would not happen by itself.
-func (m *Model) isActionOrFault(id history.EventID) bool {
-	kind := m.session.History().Mark(id).Kind
-	isCompaction := kind == core.KindTakeSnapshot || kind == core.KindCompact
-	return stop.IsAction(kind) || isCompaction && m.session.Weather().CompactAfter == 0
 }

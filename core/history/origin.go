@@ -1,0 +1,83 @@
+package history
+
+import (
+	"glassraft/core"
+	"glassraft/core/schedule"
+)
+
+// Actor says who caused an event.
+type Actor uint8
+
+const (
+	Unknown     Actor = iota // the caller of History.Do, or anybody in a run that release 1.6 or earlier has saved
+	Setup                    // Glassraft, on the user's behalf: a cluster's first nodes, a lesson, a challenge or a search
+	FirstLeader              // the setup that elects a leader before the user gets the cluster
+	GivenLogs                // the setup that constructs the logs that the user has entered
+	User                     // the user, with a click or a command of its own
+	UserScript               // the user, as one step of a script or of a longer action
+	Scheduler                // nobody: the event was due
+	Faults                   // the random faults of a schedule.Weather, or their repairs
+)
+
+// IsUser reports whether the actor is the user, directly or through a script.
+func (a Actor) IsUser() bool { return a == User || a == UserScript }
+
+// Prepares reports whether the actor works before the user gets the cluster. Even routine events then have this actor,
+// so that it is known where the user's part begins.
+func (a Actor) Prepares() bool { return a == FirstLeader || a == GivenLogs }
+
+// Origin records how an event came about. It isn't part of the event, so it affects no trace or fingerprint.
+type Origin struct {
+	Actor Actor
+	// Schedule has the settings of the hostility command that was in force, whether or not they caused the event.
+	// History.Origin returns calm weather as the zero Weather.
+	Schedule schedule.Options
+}
+
+// Scheduled returns the origin of an event that o.Next has returned.
+func Scheduled(o schedule.Options, e core.Event) Origin {
+	if schedule.IsFromWeather(e) {
+		return Origin{Faults, o}
+	}
+	return Origin{Scheduler, o}
+}
+
+// Origin returns the origin with which an event was first done. It is zero for Start and unknown ids.
+func (h *History) Origin(id EventID) Origin {
+	n := h.node(id)
+	if n.schedule == nil {
+		return Origin{Actor: n.actor}
+	}
+	return Origin{n.actor, *n.schedule}
+}
+
+// IsAction reports whether an event interferes with the cluster, as a fault, a repair or a request does, whoever caused
+// it. Routine work (schedule.IsRoutine) and the scheduler's snapshots don't.
+func (h *History) IsAction(id EventID) bool {
+	n := h.node(id)
+	return n.event != nil && n.actor != Scheduler && !schedule.IsRoutine(n.event)
+}
+
+// shareSchedule returns the value of treeNode.schedule for an event after the current one. The settings rarely change,
+// so an event normally shares them with its parent.
+func (h *History) shareSchedule(o schedule.Options) *schedule.Options {
+	if o.Weather.Hostility == schedule.Calm {
+		o.Weather = schedule.Weather{}
+	}
+	if o == (schedule.Options{}) {
+		return nil
+	}
+	if earlier := h.tree[h.at].schedule; earlier != nil && *earlier == o {
+		return earlier
+	}
+	return new(o)
+}
+
+// Acting is a history in which every new event has the same origin, for callers that only know the method Do.
+type Acting struct {
+	*History
+	Actor Actor
+}
+
+// Do calls History.DoAs.
+func (a Acting) Do(e core.Event) (core.Effects, error) { return a.DoAs(Origin{Actor: a.Actor}, e) }
