@@ -8,6 +8,9 @@ import (
 
 	"glassraft/core/history"
 	"glassraft/core/schedule"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/dialogs/setup"
 	"glassraft/wasm/internal/pagetest"
 )
 
@@ -35,6 +38,15 @@ func TestARunOfAnEarlierReleaseIsToldWithoutYou(t *testing.T) {
 	story := storyOf(openedFile(t, "release16/faults.graft"))
 	require.Contains(t, story, "crashed")
 	require.NotContains(t, story, "You")
+}
+
+func TestWhatIfSaysThatAnEarlierReleasesFaultsAreFixed(t *testing.T) {
+	t.Parallel()
+	x := openedFile(t, "release16/faults.graft")
+	x.Act(action.WhatIf)
+	x.Send(app.Input{Field: setup.FieldNodes, Text: "7"})
+	x.Send(app.Submit{})
+	require.Contains(t, x.WhatIf.Question.About(), "every repeat has the same fixed sequence of faults")
 }
 
 // The samples hold one run in version 4. A script elected a leader and turned on random faults, and after those, the

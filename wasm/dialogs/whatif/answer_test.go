@@ -1,6 +1,7 @@
 package whatif_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -85,6 +86,28 @@ func TestARepeatInWhichTheUserActsBecomesASavedRun(t *testing.T) {
 
 	trace := x.Session.History().Trace()
 	require.Equal(t, trace, x.Reload().Session.History().Trace())
+}
+
+func TestOnlyTheUsersActionsTurnARepeatIntoARun(t *testing.T) {
+	t.Parallel()
+	const lossy = "glassraft 1\n" + pagetest.Three + "add-clients 1\nhostility lossy for=60s keep-links=true\nrun for 1s\n"
+	for commands, isKept := range map[string]bool{
+		"run for 100ms":                  false, // This removes the message faults, because the script is over.
+		"tick 2":                         true,
+		"hostility cruel; run for 100ms": true,
+	} {
+		m := after(t)
+		fill(t, m, whatif.FieldScriptA, lossy, setup.FieldPreVote, "true")
+		pagetest.Send(t, m, app.Submit{})
+		playRepeats(t, m, 1)
+		pagetest.Act(t, m, action.ShowMoment, whatif.Arg(compare.Moment{Repeat: 1}))
+		for line := range strings.SplitSeq(commands, "; ") {
+			require.NoError(t, m.Do(line))
+		}
+		require.NoError(t, m.WhatIf.Update())
+		_, isRepeat := m.WhatIf.Opened()
+		require.Equal(t, isKept, !isRepeat, commands)
+	}
 }
 
 func TestALinkAFileAndAReloadBringBackTheQuestionWithoutComparing(t *testing.T) {

@@ -92,7 +92,7 @@ func (m *Model) keepChangedRepeat() error {
 	}
 	h, hasActed := m.session.History(), false
 	for ; m.openedEvents < h.Len(); m.openedEvents++ {
-		hasActed = hasActed || !schedule.IsRoutine(h.Event(history.EventID(m.openedEvents+1)))
+		hasActed = hasActed || isAskedFor(h.Origin(history.EventID(m.openedEvents+1)))
 	}
 	if !hasActed {
 		return nil
@@ -108,4 +108,13 @@ func (m *Model) keepChangedRepeat() error {
 	m.hooks.MarkWork()
 	m.session.Notify("This repeat is now a run of its own. Your earlier run is under Saved runs.")
 	return nil
+}
+
+// isAskedFor reports whether the user has asked for a new event of an open repeat. Random faults count, because only the
+// user can turn them on there. Calm weather doesn't: it only removes the message faults that the script has left.
+func isAskedFor(o history.Origin) bool {
+	if o.Actor == history.Faults {
+		return o.Schedule.Weather.Hostility != schedule.Calm
+	}
+	return o.Actor != history.Scheduler
 }
