@@ -65,16 +65,11 @@ func (d *Director) giveWork(idle bool) {
 // leader returns the newest leader among the running nodes that are not isolated. It returns nil if there is none, or
 // if a voter among them is in a later term. If that leader is not a voter, it returns nil half of the time.
 func (d *Director) leader() *core.Node {
-	var leader *core.Node
+	isAvailable := func(n *core.Node) bool { return isRunning(n) && !d.network.isolated.Has(n.ID()) }
+	leader := d.cluster.Leader(isAvailable)
 	var term core.Term
 	for _, n := range d.cluster.Nodes() {
-		if !isRunning(n) || d.network.isolated.Has(n.ID()) {
-			continue
-		}
-		if n.IsLeader() && (leader == nil || n.State().Term > leader.State().Term) {
-			leader = n
-		}
-		if n.State().Term > term && isVoter(n) {
+		if isAvailable(n) && n.State().Term > term && isVoter(n) {
 			term = n.State().Term
 		}
 	}
