@@ -33,6 +33,7 @@ func sentencesOfRandomRun(t *rapid.T, breaks core.Breaks) {
 	config.Options.PreVote = rapid.Bool().Draw(t, "prevote")
 	config.Options.CheckQuorum = rapid.Bool().Draw(t, "checkquorum")
 	config.Options.AsyncStorageWrites = rapid.Bool().Draw(t, "async")
+	config.Options.BlockingWrites = rapid.Bool().Draw(t, "blocking")
 	config.Options.DurableMachine = rapid.Bool().Draw(t, "durable")
 	config.Options.QueueResponses = rapid.Bool().Draw(t, "queued")
 	config.Options.FreshSnapshots = rapid.Bool().Draw(t, "fresh")

@@ -116,6 +116,16 @@ func (l *lecture) play(steps string) {
 
 const lagging = "go; crash $F; propose $L set x 1; propose $L set y 2; go; !; snapshot $L; compact $L 3; restart $F"
 
+// etcd turns a configuration into "etcd on a local network".
+func etcd(c *core.Config) {
+	for _, setting := range core.ExpandSettings([]string{core.Etcd}) {
+		name, value, _ := strings.Cut(setting, "=")
+		if err := c.SetOption(name, value); err != nil {
+			panic(err)
+		}
+	}
+}
+
 func TestDemonstrationsReadLikeLessons(t *testing.T) {
 	usual := func(*core.Config) {}
 	without := func(r core.Rule) func(*core.Config) {
@@ -159,6 +169,7 @@ func TestDemonstrationsReadLikeLessons(t *testing.T) {
 			c.Link.LatencyMin, c.Link.LatencyMax = 200*core.Millisecond, 300*core.Millisecond
 		}},
 		{"a hand-over", "go; !; transfer-leadership from=$L to=$F; 4", usual},
+		{"etcd on a local network", "go; propose $L set x 5; go; disk $F 1%; propose $L set x 6; go; crash $L; go", etcd},
 	} {
 		l := newLecture(t, 5, demo.change)
 		l.play(demo.steps)

@@ -2,6 +2,7 @@ package situation_test
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -10,6 +11,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/dialogs/setup"
 	"glassraft/wasm/internal/pagetest"
 )
 
@@ -23,6 +25,12 @@ func TestCases(t *testing.T) {
 		config, _ := app.DefaultCluster()
 		m, err := app.New(config, nodes)
 		require.NoError(t, err)
+		if d.HasArg("etcd") {
+			pagetest.Press(t, m, action.NewCluster)
+			pagetest.Send(t, m, app.Input{Field: setup.FieldNodes, Text: strconv.Itoa(nodes)})
+			pagetest.Send(t, m, app.Input{Field: setup.FieldEtcd, Text: "true"})
+			pagetest.Send(t, m, app.Submit{})
+		}
 		rest(t, m)
 		for line := range strings.Lines(d.Input) {
 			require.NoError(t, m.Do(strings.TrimSpace(line)))

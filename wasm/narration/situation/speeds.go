@@ -7,17 +7,16 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/core/view"
 )
 
 // writeTime returns the range of times that the disks of some nodes take for a write that begins now. Synchronous
-// writes take no time.
+// writes take no time, unless they are blocking writes.
 func (f *facts) writeTime(nodes ...core.NodeID) span {
 	disk, all := f.History.Config().Disk, span{least: core.Never}
 	for _, id := range nodes {
 		var own span
-		if n := f.node(id); n.Async {
-			speed := core.Time(cmp.Or(n.DiskSpeed, normalSpeed))
+		if f.options(id).WritesTakeTime() {
+			speed := core.Time(cmp.Or(f.node(id).DiskSpeed, normalSpeed))
 			own = span{disk.WriteMin * core.Time(normalSpeed) / speed, disk.WriteMax * core.Time(normalSpeed) / speed}
 		}
 		all = span{min(all.least, own.least), max(all.most, own.most)}
@@ -28,8 +27,9 @@ func (f *facts) writeTime(nodes ...core.NodeID) span {
 // tolerance is how far a speed may be from the normal one without being named as a cause.
 const tolerance = normalSpeed / 5
 
-func isDiskSlow(n *view.Node) bool {
-	return n.Async && 0 < n.DiskSpeed && n.DiskSpeed < normalSpeed-tolerance
+func (f *facts) isDiskSlow(id core.NodeID) bool {
+	speed := f.node(id).DiskSpeed
+	return f.options(id).WritesTakeTime() && 0 < speed && speed < normalSpeed-tolerance
 }
 
 // addSpeeds names the clocks that are clearly too fast or too slow, the slow disks, and any backlog from a disk that
@@ -43,7 +43,7 @@ func (f *facts) addSpeeds(s *Situation) {
 			clauses = append(clauses, say.Fill("{node}’s clock runs at {speed} speed", id, n.ClockSpeed))
 			reset.Events = append(reset.Events, core.SetClock{Node: id, Speed: normalSpeed})
 		}
-		if isDiskSlow(n) {
+		if f.isDiskSlow(id) {
 			slowDisks[n.DiskSpeed] = append(slowDisks[n.DiskSpeed], id)
 			reset.Events = append(reset.Events, core.SetDisk{Node: id, Speed: normalSpeed})
 		}

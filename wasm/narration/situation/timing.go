@@ -123,7 +123,7 @@ func (f *facts) addRoundTrips(s *Situation, n *view.Node, peers []core.NodeID) {
 			anyOf(slow), write.text(), trip.text(), n.ID, timeout.text())
 		s.mentionsWriteTime = true
 	}
-	hasSlowDisk := slices.ContainsFunc(slow, func(id core.NodeID) bool { return isDiskSlow(f.node(id)) })
+	hasSlowDisk := slices.ContainsFunc(slow, f.isDiskSlow)
 	if hasSlowDisk && write.most > trip.most { // addSpeeds offers the repair.
 		s.add(text)
 		s.isTooSlow = true

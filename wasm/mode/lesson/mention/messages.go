@@ -27,7 +27,7 @@ func (w words) messages(kind Kind, f *view.Frame) []core.MsgID {
 				v := &f.Messages[j]
 				switch {
 				case v.Type != messageType, v.Reject && !strings.HasPrefix(s[i], "Msg"):
-				case kind == Explanation && v.Sent != f.Now && !v.Held:
+				case kind == Explanation && v.Sent < f.Now && !v.Held:
 				case sender != 0 && v.From != sender:
 				case !matchesNodes(v, nodes, all) && !(toAll && slices.Contains(nodes, v.From)):
 				default:

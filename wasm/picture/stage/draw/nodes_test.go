@@ -151,3 +151,16 @@ func TestOnlyANodeThatIsNoMemberIsCalledOutside(t *testing.T) {
 		require.Equal(t, isOutside, strings.Contains(scenetest.Attr(node, "aria-label"), "outside"), lines)
 	}
 }
+
+func TestANodeShowsThatItWaitsForABlockingWrite(t *testing.T) {
+	t.Parallel()
+	start := strings.Replace(ledBy1(5), "seed=1", "seed=1 blocking-writes=true write-min-us=2000 write-max-us=2000", 1) + "run for 10ms\n"
+	for lines, want := range map[string]string{
+		"":                               "S1 / leader / term 1",
+		"propose 1 set x 2\nrun for 1ms": "S1 / leader / writing / term 1",
+		"propose 1 set x 2\nrun for 2ms": "S1 / leader / term 1",
+		"disk 1 1%\npropose 1 set x 2\nrun for 99ms": "S1 / leader / writing / term 1",
+	} {
+		require.Equal(t, want, scenetest.WordsIn(scene.Draw(scenetest.AfterScript(t, start+lines+"\n")), "node.1"), lines)
+	}
+}
