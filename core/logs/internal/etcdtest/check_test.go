@@ -76,7 +76,7 @@ func checkRepaired(t *testing.T, dir string) {
 	require.Equal(t, 1, current, "the number of clusters that still run")
 }
 
-func logsIn(t *testing.T, dir string) []string {
+func logsIn(t testing.TB, dir string) []string {
 	all, err := filepath.Glob(filepath.Join(dir, "*.log"))
 	require.NoError(t, err)
 	return all
@@ -122,7 +122,7 @@ func (w want) check(t *testing.T, member string, files, ignored []string) {
 	}
 }
 
-func explain(t *testing.T, files []string) []*logs.Report {
+func explain(t testing.TB, files []string) []*logs.Report {
 	reader := logs.NewReader()
 	for _, path := range files {
 		file, err := os.Open(path)

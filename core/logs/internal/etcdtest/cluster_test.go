@@ -16,7 +16,7 @@ import (
 
 // cluster is the servers of one test.
 type cluster struct {
-	t         *testing.T
+	t         testing.TB
 	release   string
 	programs  map[string]string // by release
 	dir       string
@@ -26,7 +26,7 @@ type cluster struct {
 }
 
 // newCluster returns a cluster without members, whose data is below root. t.TempDir may be in memory, where fdatasync takes no time.
-func newCluster(t *testing.T, root, release string, programs map[string]string) *cluster {
+func newCluster(t testing.TB, root, release string, programs map[string]string) *cluster {
 	dir, err := os.MkdirTemp(root, "run-")
 	require.NoError(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })

@@ -7,6 +7,7 @@
 //	make test-etcd
 //
 // The same target runs source_test.go in package fact, which looks for the known messages in etcd's source.
+// failover_test.go uses the same servers to measure how close package compare comes to etcd (make bench-etcd).
 //
 // Read the files in this order:
 //

@@ -98,7 +98,7 @@ type manual struct {
 	checkMount, copyData, openWhole, openDatabase, openWAL, readScratch, restore, tryWrite, clearAlarms, compare string
 }
 
-func readManual(t *testing.T) (m manual) {
+func readManual(t testing.TB) (m manual) {
 	page, err := os.ReadFile("../../../../docs/recovery.md")
 	require.NoError(t, err)
 	blocks := regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(string(page), -1)

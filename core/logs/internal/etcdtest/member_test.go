@@ -20,7 +20,7 @@ import (
 
 // member is one etcd server, which may run several times. All its runs write to one log.
 type member struct {
-	t       *testing.T
+	t       testing.TB
 	name    string
 	program string
 	logPath string
@@ -38,7 +38,7 @@ type member struct {
 // reserveAddress returns an address on 127.0.0.1 that stays the test's own until it ends, also while no member listens there.
 // So a member never dials a stranger. The socket that holds it is bound but doesn't listen: Linux then refuses connections, gives
 // the port to nobody who asks for a free one, and still lets etcd listen on it.
-func reserveAddress(t *testing.T) string {
+func reserveAddress(t testing.TB) string {
 	socket, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM|syscall.SOCK_CLOEXEC, 0)
 	require.NoError(t, err)
 	t.Cleanup(func() { syscall.Close(socket) })
@@ -168,7 +168,7 @@ func (m *member) loseData() { require.NoError(m.t, os.RemoveAll(m.flags["data-di
 // patience is far longer than anything takes, also on a busy machine.
 const patience = 90 * time.Second
 
-func await(t *testing.T, what string, done func() bool) {
+func await(t testing.TB, what string, done func() bool) {
 	for deadline := time.Now().Add(patience); !done(); time.Sleep(100 * time.Millisecond) {
 		require.True(t, time.Now().Before(deadline), "waited in vain for %s", what)
 	}
