@@ -59,7 +59,7 @@ func TestWrongMachinesFail(t *testing.T) {
 		"(?s)S1.value.a. is p.*no link": {Machine{New: newPicky}, "expect not any.value(a) = p"},
 		"(?s)in Get: unknown.*no link":  {Machine{New: newPicky}, "read 1 b"},
 		"rejected every request":        {Machine{New: newPicky}, "add-clients 1 reads=0%;run for 1s"},
-		"(?s)removed all voters.*#run": {Machine{New: newCounter}, "propose-conf-change 1 r1"},
+		"(?s)removed all voters.*#run":  {Machine{New: newCounter}, "propose-conf-change 1 r1"},
 	} {
 		requireFailure(t, pattern, func(t testing.TB) {
 			c := NewOf(t, 1, row.machine)
