@@ -18,7 +18,10 @@ func TestSourceClientSendsOneMessageAtATime(t *testing.T) {
 		const started = async (...operations) => { show("first"); await settle(); answer({}); answer({}, ...operations); entries.length = 0; };
 		const status = () => log($(".source-status").dataset.state, $(".source-status p").textContent);
 		const key = (id, key, more) => { if ($(id).dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true, ...more }))) log("left", key); else answer({}); };`, []moduleTest{
-		{"the start", `show("a"); status(); await settle(); show(); answer({}); status()`, "loading Loading the source of etcd/raft | program | a! | ready "},
+		{
+			"the start", `show("a"); status(); await settle(); show(); answer({}); status(); answer({}, make("b", "button")); status()`,
+			"loading Loading the source of etcd/raft | program | a! | loading Loading the source of etcd/raft | ready ",
+		},
 		{
 			"clicks come first, and the panel's own work last", `await started(make("b", "button", "data-source", "go", "data-arg", "7"));
 			show("a"); show("b"); $("#b").click(); answer({ again: "more" }); answer({}); answer({}); answer({})`, "a | [go,7] | b | [more,]",
