@@ -198,6 +198,7 @@ func TestSlowWeather(t *testing.T) {
 	p.menu("hostility")
 	p.press("level.cruel")
 	require.False(t, evaluate[bool](p, query(testID("field.loss"))+".disabled"), "the faults add to the network settings")
+	require.Contains(t, p.text("dialog"), "They add to the settings above")
 	p.submit(field{"for", "20"})
 	require.False(t, p.exists("dialog"))
 	p.speed("10× real time")
