@@ -75,6 +75,25 @@ func TestSlowOneFrameFitsEveryWindow(t *testing.T) {
 	}
 }
 
+func TestSlowTheLabelOfTheFaultsIsNotCut(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.callText("load", ledCluster)
+	p.menu("hostility")
+	p.press("level.cruel")
+	p.submit(field{"for", "20"})
+	const isCut = `[...document.querySelectorAll(".in-force strong")].map((e) => e.scrollWidth > e.clientWidth || e.scrollHeight > e.clientHeight + 2)`
+	var cutAt []int64
+	for width := int64(360); width <= 1440; width += 40 {
+		p.Resize(t, width, 800, false)
+		p.waitForLayout()
+		if evaluate[[]bool](p, isCut)[0] {
+			cutAt = append(cutAt, width)
+		}
+	}
+	require.Empty(t, cutAt)
+}
+
 func TestSlowANodeAndALinkCanBeHandledOnASmallPhone(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(360, 640))
