@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/say"
 	"glassraft/core/say/english"
 	"glassraft/core/view"
 )
@@ -45,7 +46,8 @@ func (r *Runner) prepareExplanation() func(core.Event, core.Effects) {
 			return
 		}
 		after := r.framesAfter.recapture(r.cluster())
-		sentence := view.Explain(e, effects, before, after).Sentence
+		x := view.Explain(e, effects, before, after)
+		sentence := say.Sentences(x.Sentence, x.Voters)
 		if isHeartbeat && r.heartbeatSentences[sentence] {
 			r.omittedHeartbeats++
 			return

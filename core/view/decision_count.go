@@ -212,7 +212,7 @@ func leadershipChecks(n *Node, confirmedBy nodeset.Set) checklist {
 	if isAlone {
 		return checklist{{Kind: CheckSingleVoter, Verdict: Passed, Holder: n.Membership.Voters[0]}}
 	}
-	committed := core.LogID{Term: n.committedTerm(), Index: n.Commit}
+	committed := core.LogID{Term: n.CommittedTerm(), Index: n.Commit}
 	checks := checklist{{
 		Kind:    CheckTermCommit,
 		Verdict: passedIf(committed.Term == n.Term, NotYet),

@@ -67,7 +67,7 @@ func (r responseExplainer) explainRejection() string {
 	case r.knows.is(tracker.StateSnapshot):
 		return say.Fill("{sender} refused: the logs don’t match at index {index}.", m.From, m.Index)
 	case r.knows.Next < r.knew.Next || r.knows.State != r.knew.State:
-		return say.Sentences(say.Fill("{sender} refused: the logs don’t match at index {index}.", m.From, m.Index), r.describeRetry())
+		return say.Sentences(say.Fill("{sender} refused: the logs don’t match at index {index}.", m.From, m.Index), r.describeRetry(), r.describeUnusedSnapshot())
 	case logged.Contains(r.effects, "decreased progress of"):
 		return say.Fill("{sender} refused to continue after index {index}, although it once acknowledged that index. {receiver} never goes back past an acknowledged index, so it will send the same request again.", m.From, m.Index, m.To)
 	case m.Index <= r.knows.Match:
@@ -88,6 +88,16 @@ func (r responseExplainer) describeRetry() string {
 		retries = say.Fill("{receiver} skips its own entries from later terms, and will try again from index {next}.", m.To, next)
 	}
 	return say.Sentences(say.Fill("Its hint says that it has term {term} at index {index}.", m.hint.Term, m.hint.Index), retries)
+}
+
+// describeUnusedSnapshot says why the leader sends entries that some node's snapshot covers; "" if none covers them.
+func (r responseExplainer) describeUnusedSnapshot() string {
+	next := r.knows.Next
+	isCovered := slices.ContainsFunc(r.after.Nodes, func(n Node) bool { return n.Log.Snapshot.ID.Index >= next })
+	if !isCovered || next <= r.now.Log.Compacted.Index {
+		return ""
+	}
+	return say.Fill("{leader} hasn’t compacted that entry away, so it needn’t send a snapshot yet.", r.m.To)
 }
 
 // explainCommit explains an acknowledgement that moves the leader's commit index.

@@ -195,8 +195,12 @@ var changeIndex = regexp.MustCompile(`configuration change in entry (\d+)`)
 // the change has not taken effect on it.
 func (a *audit) checkConfiguration(n *core.Node, was, now *view.Node) {
 	pending := slices.ContainsFunc(now.Log.Entries, func(e view.Entry) bool { return e.Kind == view.KindConfiguration && e.ID.Index > now.Commit })
+	kind := "old"
+	if len(now.Membership.Outgoing) > 0 {
+		kind = "joint"
+	}
 	if pending && was.Role == "follower" && now.Campaign != nil {
-		require.True(a.t, a.says("still uses the old configuration"), a.about)
+		require.True(a.t, a.says("still uses the %s configuration", kind), a.about)
 	}
 	committed, unknown := a.says("is committed, but %v doesn’t know that.", n.ID()), a.says("%v has a configuration change in", n.ID())
 	missing := a.says("but %v doesn’t have that entry. So", n.ID())
@@ -213,7 +217,7 @@ func (a *audit) checkConfiguration(n *core.Node, was, now *view.Node) {
 			return other.Commit >= index && e.Kind == view.KindConfiguration && (e.ID == own.ID) == committed
 		}), a.about)
 	}
-	_, named, _ := strings.Cut(a.text, "old configuration: voter")
+	_, named, _ := strings.Cut(a.text, kind+" configuration: voter")
 	named, _, _ = strings.Cut(strings.ReplaceAll(named, ";", "."), ".")
 	for _, other := range a.c.Nodes() {
 		_, votes := n.RaftStatus().Config.Voters[0][uint64(other.ID())]

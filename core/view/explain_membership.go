@@ -12,9 +12,9 @@ import (
 	"glassraft/core/say/english"
 )
 
-// This file explains what a leader does after a configuration change, and elections in which a
-// node uses an old configuration. In this library, a change takes effect on a node when the node
-// applies it, and for that the node must know that it is committed.
+// This file explains what a leader does after a configuration change, and which voters a node
+// counts. In this library, a change takes effect on a node when the node applies it, and for that
+// the node must know that it is committed.
 
 // describeAutomaticLeave says that a leader proposes to leave a joint configuration automatically (raft.appliedTo), or
 // that it had to drop that proposal; "" if neither happened.
@@ -91,20 +91,91 @@ func (d delivery) describeUnannouncedTerm() string {
 func describeStaleConfiguration(s *step) string {
 	line := cmp.Or(logged.Find(s.effects, "is starting a new election at term"), logged.Find(s.effects, logged.Unpromotable))
 	if n, found := s.after.Node(line.Node); found {
-		return s.after.describeMissedChange(n)
+		return s.after.DescribeMissedChange(n)
 	}
 	return ""
 }
 
-// describeMissedChange names the first configuration change that a node does not know to be committed.
-func (f *Frame) describeMissedChange(n *Node) string {
+// DescribeVoters says which voters count for a decision, which may be nil. It returns "" if the decision counts no
+// voters, or if every node is a voter and there is nothing else to say. For a vote request, it says only whether the
+// candidate's configuration is out of date.
+func (f *Frame) DescribeVoters(d *Decision) string {
+	if d == nil {
+		return ""
+	}
+	if candidate, exists := f.Node(d.Peer); exists && (d.Kind == DecideVote || d.Kind == DecidePreVote) {
+		return f.DescribeMissedChange(candidate)
+	}
+	n, _ := f.Node(d.Node)
+	switch c := d.Decider(); {
+	case d.IsJoint():
+		return say.Sentences(d.describeJointCount(), f.DescribeMissedChange(n))
+	case c.Tally != nil:
+		return f.DescribeVotersOf(n)
+	case c.Kind == CheckSingleVoter:
+		return f.DescribeMissedChange(n)
+	}
+	return ""
+}
+
+// DescribeVotersOf says which voters a node counts. It returns "" if that is simply every node, or if the node is down or
+// has no configuration yet.
+func (f *Frame) DescribeVotersOf(n *Node) string {
+	if !n.Up || len(n.Membership.Voters) == 0 {
+		return ""
+	}
+	missed, voters := f.DescribeMissedChange(n), english.ListValues(n.Membership.Voters)
+	switch outgoing := n.Membership.Outgoing; {
+	case len(outgoing) > 0:
+		both := say.Fill("{node}’s configuration is joint, so it needs a majority of the old voters ({old}) and of the new ({new}).", n.ID, english.ListValues(outgoing), voters)
+		return say.Sentences(both, missed)
+	case missed == "" && slices.ContainsFunc(f.Nodes, func(o Node) bool { return !n.isVoter(o.ID) }):
+		return say.Fill("{node} counts only its voters: {voters}.", n.ID, voters)
+	}
+	return missed
+}
+
+// describeJointCount gives the counts of both lists of voters.
+func (d *Decision) describeJointCount() string {
+	text := say.Fill("{node}’s configuration is joint, so it has two lists of voters.", d.Node)
+	for _, c := range slices.Backward(d.Checks) {
+		if t := c.Tally; t != nil {
+			count := say.Text("Of the new voters ({voters}), it has counted {count} and needs {needed}.")
+			if t.Outgoing {
+				count = say.Text("Of the old voters ({voters}), it has counted {count} and needs {needed}.")
+			}
+			text = say.Sentences(text, say.Fill(count, english.ListValues(t.Voters), len(t.Counted), t.Needed))
+		}
+	}
+	return text
+}
+
+// DescribeMissedChange names the first configuration change that has not taken effect on a node, and the configuration
+// that the node uses instead. It returns "" if there is no such change.
+func (f *Frame) DescribeMissedChange(n *Node) string {
+	missed, uses := f.whyChangeIsMissed(n), membershipText(core.Membership(n.Membership))
+	switch {
+	case missed == "":
+		return ""
+	case len(n.Membership.Outgoing) > 0:
+		return say.Sentences(missed, say.Fill("So it still uses the joint configuration: {configuration}.", uses))
+	}
+	return say.Sentences(missed, say.Fill("So it still uses the old configuration: {configuration}.", uses))
+}
+
+func (f *Frame) whyChangeIsMissed(n *Node) string {
 	switch {
 	case !n.Up || n.awaitsSnapshot() || len(n.Membership.Voters) == 0:
 		return ""
 	case slices.Contains(n.Breaks, core.BreakAppliedUnset.String()), slices.Contains(n.Breaks, core.BreakAppliedUnsetGuarded.String()):
 		return "" // with these breaks, the node's configuration may be newer than its commit index suggests
 	}
-	uses := membershipText(core.Membership(n.Membership))
+	unapplied := func(e Entry) string {
+		return say.Fill("{node} hasn’t applied the configuration change in {entry} yet.", n.ID, entryRangeText(e, e))
+	}
+	if e, has := n.Log.firstConfChangeAfter(n.Applied); has && e.ID.Index <= n.Commit {
+		return unapplied(e)
+	}
 	own, has := n.Log.firstConfChangeAfter(n.Commit)
 	for i := range f.Nodes {
 		other := &f.Nodes[i]
@@ -112,15 +183,23 @@ func (f *Frame) describeMissedChange(n *Node) string {
 		switch {
 		case !ok || change.ID.Index > other.Commit:
 		case has && own.isSameAs(change):
-			return say.Fill("The configuration change in {entry} is committed, but {node} doesn’t know that. So it still uses the old configuration: {configuration}.", entryRangeText(own, own), n.ID, uses)
+			return say.Fill("The configuration change in {entry} is committed, but {node} doesn’t know that.", entryRangeText(own, own), n.ID)
 		case !n.Log.hasEntry(change.ID):
-			return say.Fill("{peer} has committed a configuration change in {entry}, but {node} doesn’t have that entry. So it still uses the old configuration: {configuration}.", other.ID, entryRangeText(change, change), n.ID, uses)
+			return say.Fill("{peer} has committed a configuration change in {entry}, but {node} doesn’t have that entry.", other.ID, entryRangeText(change, change), n.ID)
 		}
 	}
-	if !has {
-		return ""
+	hasCompactedChange := func(o Node) bool {
+		return o.Up && o.Log.Compacted.Index > n.Commit && !o.Membership.hasSameVoters(n.Membership)
 	}
-	return say.Fill("{node} has a configuration change in {entry}, but doesn’t know whether it’s committed. So it still uses the old configuration: {configuration}.", n.ID, entryRangeText(own, own), uses)
+	switch i := slices.IndexFunc(f.Nodes, hasCompactedChange); {
+	case i >= 0:
+		return say.Fill("{peer} has applied a later configuration, but {node} hasn’t.", f.Nodes[i].ID, n.ID)
+	case !has:
+		return ""
+	case n.hasRole(core.Leader):
+		return unapplied(own)
+	}
+	return say.Fill("{node} has a configuration change in {entry}, but doesn’t know whether it’s committed.", n.ID, entryRangeText(own, own))
 }
 
 // membershipText names the members of each set that is not empty.

@@ -32,7 +32,7 @@ func describeLeaderRead(n *Node) string {
 	switch {
 	case alone && n.Membership.Voters[0] != n.ID:
 		return say.Fill("{node} is still the leader, but no longer a voter. Its configuration has a single voter, so raft lets it reply at once, without asking {voter}.", n.ID, n.Membership.Voters[0])
-	case alone && n.committedTerm() != n.Term:
+	case alone && n.CommittedTerm() != n.Term:
 		return say.Fill("{node} is the only voter in its configuration, so raft lets it reply at once, as of index {index}, although it has committed nothing in term {term} yet.", n.ID, n.Commit, n.Term)
 	case alone:
 		return say.Fill("{node} is the only voter in its configuration, so it needs no confirmation, and can reply at once.", n.ID)

@@ -106,8 +106,8 @@ func (n *Node) hardStateBefore(id core.OpID) core.HardState {
 	return core.HardState{Vote: core.Vote{Term: h.Term, Node: h.Vote}, Commit: h.Commit}
 }
 
-// committedTerm returns the term of the last committed entry; 0 if there is none.
-func (n *Node) committedTerm() core.Term {
+// CommittedTerm returns the term of the last committed entry; 0 if there is none.
+func (n *Node) CommittedTerm() core.Term {
 	if e, ok := n.Log.At(n.Commit); ok {
 		return e.ID.Term
 	}
