@@ -288,6 +288,22 @@ func TestSlowAPresentedSentenceKeepsClearOfTheListsOfVoters(t *testing.T) {
 	require.LessOrEqual(t, p.box(".headline").at(1, 0).X, p.box(".voter-lists").X)
 }
 
+func TestSlowTheListsOfVotersOutlastTheCardThatTheyExplain(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1366, 768))
+	p.callText("load", ledCluster+"add-nodes 2\npropose-conf-change 1 r2 r3 v4 v5\n")
+	p.pressUntil(func(f frame) bool { return len(f.Nodes[0].Membership.Outgoing) > 0 })
+	p.clickNode(1)
+	p.menu("isolate")
+	p.pressUntil(func(frame) bool { return strings.Contains(p.text("stop-headline"), "wins term") })
+	p.waitForLayout()
+	require.True(t, p.visible(".voter-lists"))
+	p.blur()
+	p.key("P")
+	p.waitForLayout()
+	require.True(t, p.visible(".voter-lists"))
+}
+
 // Nobody scrolls a projector, so a long sentence, the card and a notice must all be in view at once.
 func TestSlowAPresentedStopIsNeitherCutNorCovered(t *testing.T) {
 	t.Parallel()

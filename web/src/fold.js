@@ -1,11 +1,11 @@
 // fold.js makes the text and the decision card fit into the column of words. It adds one class after the other until they do, and
-// the style sheets say what each hides: the previous text and the move that the button also names, all checks but one, and then that one. Whatever is left scrolls.
+// the style sheets say what each hides: the previous text and the move that the button also names, all checks but one, then that one, and then the lists of voters. Whatever is left scrolls.
 // In a presentation, the sentence may have a box of its own, and nobody can scroll. There, it gets smaller type until it fits.
 // A presented lesson starts each step in enlarged type, and gives that up before it hides any part of the card.
 
 import { updateReadOn } from "./read-on.js";
 
-const steps = ["snug", "tight", "tightest"];
+const steps = ["snug", "tight", "tightest", "crammed"];
 const sentenceSteps = ["wordy", "wordiest"];
 const enlargements = [1.32, 1.24, 1.16, 1.08, 1]; // At 1280 x 720, these give 24 px down to 18 px.
 
@@ -67,7 +67,7 @@ const fold = () => {
   if (words.querySelector(".previous, .yours, .decision") !== null) { // While a run plays, this saves a layout in every frame.
     addWhile(words, steps, () => overflows(words) || isPresented && overflows(words.querySelector(".card-slot")));
     if (!isPresented && overflows(words)) { // The reader has to scroll anyway, and should then find the check that decided.
-      words.classList.remove("tightest");
+      words.classList.remove("tightest", "crammed");
     }
   }
 };
