@@ -41,7 +41,7 @@ func PaperRule(d *view.Decision) say.Text {
 
 const (
 	noPreVote        say.Text = "A node that times out starts an election at once (§5.2). Pre-votes come from the dissertation (§9.6)."
-	changeRule       say.Text = "Every change of voters goes through a joint configuration, and a node uses a configuration as soon as it is in its log (§6)."
+	changeRule       say.Text = "Every change of voters goes through a joint configuration, and a node uses a configuration as soon as it is in its log (§6). etcd/raft waits until the node applies it."
 	commitIsVolatile say.Text = "A crash loses the commit index, so a node applies no entry until it has learned again what is committed (Figure 2)."
 )
 
@@ -74,6 +74,12 @@ func (t *teller) paperRule(a *act) say.Text {
 		return changeRule
 	}
 	return PaperRule(t.cardOf(a))
+}
+
+// commitsChange reports whether a leader commits a membership change, other than the one that ends a joint
+// configuration.
+func (a *act) commitsChange() bool {
+	return a.Kind == stop.Commits && len(a.was().Membership.Outgoing) == 0
 }
 
 // wasDelayedByRefusal reports whether a node's election timer last restarted when it refused a vote in a new term.

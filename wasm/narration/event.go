@@ -28,6 +28,7 @@ func TellEvent(m *Moment, d *view.Decision) *Description {
 		count := say.Fill("{node} has counted {count} of {total}, and needs {needed}.", d.Node, len(t.Counted), len(t.Voters), t.Needed)
 		desc.Sentence = say.Sentences(desc.Sentence, count)
 	}
+	desc.Sentence = say.Sentences(desc.Sentence, m.After.DescribeVoters(d))
 	return desc
 }
 

@@ -224,7 +224,7 @@ func (t *teller) requestPhrase(a *act) *Phrase {
 	case stop.Answers:
 		switch {
 		case a.count > 1:
-			return fixed("{node} answers {count} requests", a.Node, a.count)
+			return fixed("{node} answers {requests}", a.Node, t.requests(a))
 		case t.isSkipped(a) && t.find(stop.Skips, a.Node).original() != nil:
 			return fixed("{node} skips the duplicate of {request} and answers", a.Node, a.lastEntry())
 		case t.isSkipped(a):
@@ -233,12 +233,9 @@ func (t *teller) requestPhrase(a *act) *Phrase {
 		return fixed("{node} applies {request} and answers", a.Node, a.lastEntry())
 	case stop.ReportsFailure:
 		if a.count > 1 {
-			return fixed("{node} reports that {count} requests failed", a.Node, a.count)
+			return fixed("{node} reports that {requests} failed", a.Node, t.requests(a))
 		}
-		if a.isRefusedChange() {
-			return fixed("{node} tells the client that its request failed", a.Node)
-		}
-		return fixed("{node} tells the client that {request} failed", a.Node, a.lastEntry())
+		return fixed("{node} tells the client that {request} failed", a.Node, t.lastRequest(a))
 	case stop.Stuck:
 		isReplyStuck := func(c *stop.Change) bool { return c.Kind == a.Kind && c.Node == a.Node && c.Item.Last.ReplyStuck }
 		if a.count > 1 && slices.ContainsFunc(t.stop.Changes(), isReplyStuck) {

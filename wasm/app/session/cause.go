@@ -56,6 +56,7 @@ func (m *Model) updateCause() error {
 		c.cause.Rule = reference.RuleOf(c.cause.Decision)
 	default: // Whatever a node decided in this event is about something else.
 		c.cause = narration.TellEvent(moment, nil)
+		c.cause.Sentence = say.Sentences(cause.Voters, c.cause.Sentence)
 	}
 	switch {
 	case topic != "":

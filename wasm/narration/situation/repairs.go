@@ -120,8 +120,18 @@ func (f *facts) release() Move {
 // joint configuration, which has to come first.
 func (f *facts) remove(id core.NodeID) Move {
 	if len(f.members.Outgoing) > 0 {
-		return move("Finish the change", core.ProposeConfChange{Node: f.leader.ID})
+		return f.leaveJoint()
 	}
 	change := core.ConfChange{Changes: fmt.Sprintf("r%d", id)}
 	return move(say.Fill("Remove {node}", id), core.ProposeConfChange{Node: f.leader.ID, Change: change})
+}
+
+func (f *facts) leaveJoint() Move {
+	return move("Leave the joint configuration", core.ProposeConfChange{Node: f.leader.ID})
+}
+
+// mayLeaveJoint reports whether a working leader is in a joint configuration, and has no unapplied entry that might
+// already end it.
+func (f *facts) mayLeaveJoint() bool {
+	return f.leader != nil && len(f.leader.Membership.Outgoing) > 0 && f.leader.Applied == f.leader.Log.Last().Index
 }

@@ -69,5 +69,6 @@ var rules = []struct {
 	{"read", []anchor{"readOnly.maybeAdvance: <= ro.confirmedReads", "sendMsgReadIndexResponse: ReadOnlySafe"}},
 	{"first-read", []anchor{"stepLeader: committedEntryInCurrentTerm"}},
 	{"membership", []anchor{"stepLeader: r.pendingConfIndex >", "stepLeader: disableConfChangeValidation", "raft.becomeLeader: pendingConfIndex"}},
+	{"joint", []anchor{"JointConfig.CommittedIndex: idx0 < idx1", "JointConfig.VoteResult: r1 == r2"}},
 	{"snapshot", []anchor{"raft.maybeSendAppend: prevTerm, err → err != nil", "raft.maybeSendSnapshot: r.send("}},
 }
