@@ -177,7 +177,9 @@ func TestSlowBranchingAndSwitchingBranches(t *testing.T) {
 	require.Contains(t, p.attribute("strip.fork", "aria-label"), " events long")
 	p.click(testID("strip.fork"))
 	require.Contains(t, evaluate[string](p, query(testID("strip.fork"))+".textContent"), "S2 crashes")
-	require.Equal(t, first, p.traceHash(), "the fork leads to the end of the first branch")
+	require.Less(t, p.frame().Event, end, "the run is at the fork")
+	p.press("end")
+	require.Equal(t, first, p.traceHash(), "the first branch is ahead")
 	require.Equal(t, end, p.frame().Event)
 	require.True(t, p.frame().Nodes[1].Up)
 

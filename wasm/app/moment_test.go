@@ -75,7 +75,8 @@ func TestActingInThePastOffersTheWayBack(t *testing.T) {
 	pagetest.Act(t, m, action.ChooseEvent, "crash 2")
 	require.Contains(t, m.Notices.Current.Text, "a new branch has begun")
 	pagetest.Send(t, m, app.Act(m.Notices.Current.Buttons[0].Act))
-	require.Equal(t, end, m.Session.History().At())
+	require.Equal(t, 2, m.Session.Frame.Event, "the run is at the fork")
+	require.Contains(t, m.Session.History().Line(), end, "the rest of it is still ahead")
 	require.Zero(t, m.Notices.Current)
 }
 

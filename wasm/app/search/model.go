@@ -129,7 +129,7 @@ func (m *Model) announce(job Job, origin history.EventID, grew bool) {
 		m.notices.Show("No shorter way leads here.")
 	case job.Phase == Simplifying:
 		m.notices.Show(say.Fill("The same happens here after only {events} events. The run that you came from is another branch.", count),
-			notice.NewButton("Back to it", action.GoToBranch, fmt.Sprint(int(origin))))
+			notice.NewButton("Back to it", action.ReturnToEvent, fmt.Sprint(int(origin))))
 	case count == 0:
 		m.notices.Show(say.Fill("This holds here already: {condition}.", job.Condition))
 	default:

@@ -28,6 +28,7 @@ func TestWhatABranchIsAbout(t *testing.T) {
 
 	pagetest.Act(t, m, action.GoToBranch, strconv.Itoa(int(first)))
 	require.Equal(t, core.Pause{Node: 1}, fork().Event)
+	pagetest.Press(t, m, action.Last)
 	require.NoError(t, m.Do("crash 2"))
 	pagetest.Act(t, m, action.GoToBranch, strconv.Itoa(int(fork().To)))
 	require.Equal(t, first, fork().To)

@@ -59,9 +59,35 @@ func TestAPresentedRunLeadsToItsOtherBranch(t *testing.T) {
 	require.Equal(t, "other run: S1 crashed", button.Text)
 
 	require.NoError(t, m.Update(app.Act{ID: action.GoToBranch, Arg: scenetest.Attr(button, "data-arg")}))
+	require.Equal(t, 21, m.Session.Frame.Event, "the run is at the fork")
+	require.NoError(t, m.Seek(22))
 	require.False(t, m.Session.Frame.Nodes[0].Up)
 	own, _ := scenetest.RequireTestID(t, m, "this-run")
 	require.Equal(t, "same until 0 ms; this run: S1 crashed", own.Text)
+}
+
+func TestAPresentedRunLeadsBackFromEveryQuestion(t *testing.T) {
+	t.Parallel()
+	m := branching(t)
+	pagetest.Press(t, m, action.TogglePresenting)
+	goBack := func() {
+		button, _ := scenetest.RequireTestID(t, m, "other-run")
+		pagetest.Act(t, m, action.GoToBranch, scenetest.Attr(button, "data-arg"))
+	}
+	require.NoError(t, m.Seek(21))
+	for _, question := range []string{"crash 1", "crash 2", "campaign 1"} {
+		require.NoError(t, m.Do(question))
+		goBack()
+		require.Equal(t, []int{21, 101}, []int{m.Session.Frame.Event, m.Session.Total()}, question)
+	}
+
+	require.NoError(t, m.Do("crash 1"))
+	require.NoError(t, m.Do("crash 2"))
+	require.NoError(t, m.Seek(22))
+	require.NoError(t, m.Do("restart 1"))
+	goBack()
+	goBack()
+	require.Equal(t, []int{21, 101}, []int{m.Session.Frame.Event, m.Session.Total()}, "a question within a question")
 }
 
 // The title of a branch says how long the branch is, and stays right after the user has visited it.
@@ -80,6 +106,7 @@ func TestBranchesTellTheirLength(t *testing.T) {
 	require.Equal(t, "102 other run: S1 crashed; other run: S1 crashes, from event 48, 1 event long", title(), "the visible label comes first")
 	require.NoError(t, m.Update(app.Act{ID: action.GoToBranch, Arg: "102"}))
 	require.Regexp(t, "^49 (.*; )?other run: resume 3, from event 48, 53 events long$", title())
+	require.NoError(t, m.Seek(49))
 	require.NoError(t, m.Do("restart 1"))
 	require.NoError(t, m.Update(app.Act{ID: action.GoToBranch, Arg: "49"}))
 	require.Regexp(t, "^102 (.*; )?other run: S1 crashes, from event 48, 2 events long$", title())
