@@ -18,6 +18,8 @@ type historyEntry struct {
 	navigation.Location
 	Iframe string `json:"iframe,omitempty"` // see iframeID
 	Link   string `json:"link,omitempty"`   // the URL fragment with which an iframe was opened
+
+	Presenting bool `json:"presenting,omitempty"` // a reload returns to presentation mode
 }
 
 // syncLocation updates the URL and the browser's history to match the model. Going somewhere else, such as to another
@@ -30,7 +32,8 @@ func (p *page) syncLocation() {
 		return
 	}
 	at := p.model.Navigation.Location()
-	if p.location != nil && *p.location == at {
+	presenting := p.model.Appearance.Presenting
+	if p.location != nil && *p.location == at && p.wasPresenting == presenting {
 		return
 	}
 	method := "replaceState"
@@ -38,7 +41,7 @@ func (p *page) syncLocation() {
 		method = "pushState"
 	}
 	address, _, _ := strings.Cut(p.window.Location().Href(), "#")
-	entry := historyEntry{Location: at, Iframe: iframeID}
+	entry := historyEntry{Location: at, Iframe: iframeID, Presenting: presenting}
 	if isInIframe() {
 		old, _ := readHistoryEntry()
 		method, entry.Link = "replaceState", cmp.Or(readFragment(), old.Link)
@@ -49,7 +52,7 @@ func (p *page) syncLocation() {
 	// Browsers limit the rate of these calls. If this one throws, the next draw tries again.
 	thrown := catchException(func() { js.Global().Get("history").Call(method, string(state), "", address) })
 	if thrown.IsUndefined() {
-		p.location = &at
+		p.location, p.wasPresenting = &at, presenting
 	}
 }
 

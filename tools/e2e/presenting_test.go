@@ -324,3 +324,15 @@ func TestSlowAPresentedStopIsNeitherCutNorCovered(t *testing.T) {
 		require.LessOrEqual(t, p.box(".decision").at(0, 1).Y, p.box(".notices p").Y, size)
 	}
 }
+
+func TestAReloadKeepsPresentationMode(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1366, 768))
+	p.callText("load", ledCluster)
+	p.blur()
+	for _, isPresenting := range []bool{true, false} {
+		p.key("P")
+		p.reload()
+		require.Equal(t, isPresenting, evaluate[bool](p, `document.body.hasAttribute("data-present")`))
+	}
+}
