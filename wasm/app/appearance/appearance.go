@@ -127,6 +127,9 @@ func (m *Model) togglePresenting() error {
 	return m.BeforePresenting()
 }
 
+// HidesPanels reports whether the page has no tabs and panels.
+func (m *Model) HidesPanels() bool { return m.Presenting || m.window.Embedded }
+
 // StopPresenting turns presentation mode off.
 func (m *Model) StopPresenting() { m.Presenting = false }
 

@@ -52,6 +52,16 @@ func (m *Model) Marks() *narration.Marks {
 	return &m.Description().Marks
 }
 
+// Arrived returns the messages that have led to the current stop or to a lesson's step.
+func (m *Model) Arrived() (messages []view.Message) {
+	if marks := cmp.Or(m.Marks(), m.StepMarks()); marks != nil {
+		for _, cause := range marks.Causes {
+			messages = append(messages, cause.Message)
+		}
+	}
+	return messages
+}
+
 // Counts returns the counts to draw as bands: the one that the card or the stop is about, and at most one by a rival node.
 func (m *Model) Counts() []*view.Decision {
 	if m.counts.basis.frame != m.session.Frame { // Update hasn't been called for this frame yet.

@@ -11,6 +11,7 @@ import (
 
 // Fate is what happened to a message. Sent and Delivered are event numbers.
 type Fate struct {
+	Message   view.Message
 	Name      string   // its sender, receiver and label
 	Sentence  say.Text // what it carried, and what happened to it
 	Sent      int
@@ -25,7 +26,8 @@ func (d *Diagram) FateOf(h *history.History, id core.MsgID) (Fate, bool) {
 		return Fate{}, false
 	}
 	a := l.arrows[i]
-	f, content := Fate{Name: a.name(), Sent: a.event}, view.MessageOf(a.message).Description()
+	f := Fate{Message: view.MessageOf(a.message), Name: a.name(), Sent: a.event}
+	content := f.Message.Description()
 	if id.Copy == 0 { // Unless it is a duplicate, it may have been sent before the record starts.
 		f.Sent = a.message.Origin.Event
 	}

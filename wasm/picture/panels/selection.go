@@ -33,20 +33,51 @@ func (m *Model) Target() (*view.Node, bool) {
 	return m.session.Frame.Leader()
 }
 
-// SelectedMessage returns the selected message, or false if none is selected.
+// SelectedMessage returns the selected message, or false if no message in flight is selected.
 func (m *Model) SelectedMessage() (*view.Message, bool) {
 	return m.session.Frame.Message(m.Selection.Message)
+}
+
+// InspectedMessage is like SelectedMessage, but also returns a message that is no longer in flight.
+func (m *Model) InspectedMessage() (*view.Message, bool) {
+	if v, isInFlight := m.SelectedMessage(); isInFlight {
+		return v, true
+	}
+	return m.clicked, m.clicked != nil && m.clicked.ID == m.Selection.Message
+}
+
+// InspectMessage selects a message and shows its fields. If it is no longer in flight, it stays selected until the next
+// event.
+func (m *Model) InspectMessage(v view.Message) {
+	m.clicked = &v
+	m.inspect(Selection{Message: v.ID})
+	if _, isInFlight := m.SelectedMessage(); !isInFlight {
+		m.session.Pause()
+	}
+}
+
+// inspect is like Select, but also shows the details where the panel is hidden or lowered.
+func (m *Model) inspect(s Selection) {
+	m.Select(s)
+	if m.hidesPanels() {
+		m.showGlimpse(TabInspector)
+	} else {
+		m.Raised = true
+	}
 }
 
 // Select replaces the selection, and opens the inspector unless the current tab should stay open. An empty selection
 // closes the inspector.
 func (m *Model) Select(s Selection) {
 	m.Selection = s
+	if m.glimpse == TabInspector {
+		m.glimpse = ""
+	}
 	switch {
 	case s == Selection{} && m.Tab == TabInspector:
 		m.Open(m.tabAfterInspector())
-	// Users select a node to act on it, so keep the story open to show the result.
-	case s.Node != 0 && m.Tab == TabStory:
+	// Users select a node to act on it, so keep open the tab that will show the result.
+	case s.Node != 0 && showsResults(m.Tab):
 	case slices.Contains([]string{TabScript, TabLesson, TabReference, TabSource}, m.Tab): // These tabs stay open.
 	case s != Selection{} && m.Tab != TabInspector:
 		m.Tab, m.previousTab = TabInspector, m.Tab
@@ -66,8 +97,9 @@ func (m *Model) toggle(s Selection) {
 	m.Select(s)
 }
 
-// PruneSelection deselects items that do not exist in the current frame.
+// PruneSelection deselects items that do not exist in the current frame, and ends the glimpse.
 func (m *Model) PruneSelection() {
+	m.glimpse = ""
 	f, s := m.session.Frame, &m.Selection
 	if *s == (Selection{}) {
 		return // The inspector stays open: it lists the requests.
@@ -89,14 +121,15 @@ func (m *Model) PruneSelection() {
 	}
 }
 
-// Escape closes the menu, or else clears the selection, or else stops presenting.
+// Escape closes the menu, or else clears the selection and the glimpse, or else stops presenting.
 func (m *Model) Escape() {
 	switch {
 	case m.dialogs.Menu != "":
 		m.dialogs.CloseMenu()
-	case m.appearance.Presenting && m.Selection == (Selection{}):
+	case m.appearance.Presenting && m.Selection == (Selection{}) && m.glimpse == "":
 		m.appearance.StopPresenting()
 	default:
+		m.glimpse = ""
 		m.Select(Selection{})
 		m.notices.ClearOutput()
 	}
@@ -128,8 +161,11 @@ func (m *Model) selectEntry(text string) error {
 
 // selectClient selects a simulated client by name. If name is empty, it toggles Selection.Requests.
 func (m *Model) selectClient(name string) error {
-	if name == "" {
-		m.toggle(Selection{Requests: true})
+	switch {
+	case name == "" && m.Selection.Requests:
+		m.Select(Selection{})
+	case name == "":
+		m.inspect(Selection{Requests: true})
 	}
 	for _, c := range m.session.Frame.Clients {
 		if c.Name == name {
@@ -142,32 +178,36 @@ func (m *Model) selectClient(name string) error {
 // SelectMessage toggles the selection of the message with an ID. If text is empty, it selects the message that arrives next.
 func (m *Model) SelectMessage(text string) error {
 	if text == "" {
-		if id, ok := nextToArrive(m.session.Frame); ok {
-			m.Select(Selection{Message: id})
+		if v := nextToArrive(m.session.Frame); v != nil {
+			m.InspectMessage(*v)
+		} else if arrived := m.Arrived(); len(arrived) > 0 {
+			m.InspectMessage(arrived[len(arrived)-1])
 		}
 		return nil
 	}
 	id, err := core.ParseMsgID(text)
-	if err == nil {
-		m.toggle(Selection{Message: id})
+	if err != nil {
+		return err
 	}
-	return err
+	shown := slices.Concat(m.session.Frame.Messages, m.Arrived())
+	if i := slices.IndexFunc(shown, func(v view.Message) bool { return v.ID == id }); i >= 0 && id != m.Selection.Message {
+		m.InspectMessage(shown[i])
+	} else {
+		m.Select(Selection{})
+	}
+	return nil
 }
 
-// nextToArrive returns the message that arrives next, or false if none is in flight. Messages that the network holds back
+// nextToArrive returns the message that arrives next, or nil if none is in flight. Messages that the network holds back
 // come last.
-func nextToArrive(f *view.Frame) (core.MsgID, bool) {
-	var first *view.Message
+func nextToArrive(f *view.Frame) (first *view.Message) {
 	for i := range f.Messages {
 		m := &f.Messages[i]
 		if first == nil || arrivesBefore(m, first) {
 			first = m
 		}
 	}
-	if first == nil {
-		return core.MsgID{}, false
-	}
-	return first.ID, true
+	return first
 }
 
 func arrivesBefore(a, b *view.Message) bool {

@@ -38,8 +38,7 @@ func (m *Model) selectedArrow() core.MsgID {
 	return m.panels.Selection.Message
 }
 
-// selectArrow shows a message's fate in a notice, or deselects the message if it was already selected. A message in
-// flight also becomes the panels' selection, so that the bar below the stage offers its actions.
+// selectArrow selects a message and shows its fate in a notice, or deselects the message if it was already selected.
 func (m *Model) selectArrow(id core.MsgID, fate diagram.Fate) error {
 	wasSelected := id == m.selectedArrow()
 	m.panels.Select(panels.Selection{})
@@ -50,9 +49,9 @@ func (m *Model) selectArrow(id core.MsgID, fate diagram.Fate) error {
 		return nil
 	}
 	m.session.Pause()
+	m.panels.InspectMessage(fate.Message)
 	if _, isInFlight := m.session.Frame.Message(id); isInFlight {
 		m.notices.Answer(fate.Name, fate.Sentence)
-		m.panels.Select(panels.Selection{Message: id})
 		return nil
 	}
 	var buttons []notice.Button
@@ -69,12 +68,11 @@ func (m *Model) canLose(fate diagram.Fate) bool {
 	return fate.Delivered != 0 && m.session.InMode(session.ModeFreePlay)
 }
 
-func (m *Model) goToArrow(id core.MsgID, fate diagram.Fate) error {
+func (m *Model) goToArrow(_ core.MsgID, fate diagram.Fate) error {
 	if err := m.session.SeekIndex(fate.Sent); err != nil {
 		return err
 	}
-	m.panels.Select(panels.Selection{Message: id})
-	m.panels.PruneSelection() // The message may have been lost at once.
+	m.panels.InspectMessage(fate.Message)
 	return nil
 }
 
