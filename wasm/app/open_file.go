@@ -1,8 +1,11 @@
 package app
 
 import (
+	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/transaction"
 	"glassraft/wasm/internal/filekind"
 	"glassraft/wasm/mode/lesson/editor"
 	"glassraft/wasm/picture/panels"
@@ -19,10 +22,26 @@ func (m *Model) openFile(name string, content []byte) error {
 	return m.Navigation.OpenFile(name, content)
 }
 
-// loadShownDraft loads the editor's text if the editor is on screen, because a presentation can't show the editor.
-func (m *Model) loadShownDraft() error {
-	if !m.Editor.Open || m.Panels.Tab != panels.TabScript {
+// presentDraft loads the editor's text if the editor is on screen, or if the text is a later version of the open lesson.
+// If the text may be either that or another lesson, a notice says that the presentation leaves it out.
+func (m *Model) presentDraft() error {
+	p, e := m.Lessons.Player(), &m.Editor
+	hasEdits := p.HasLesson() && m.Share.OmitsEdits()
+	switch {
+	case e.Open && (m.Panels.Tab == panels.TabScript || p.HasLesson() && e.Changed):
+	case hasEdits && p.IsFromEditor && editor.IsRevision(p.Text(), e.Text):
+		e.Resume(e.Text)
+	case hasEdits:
+		m.Notices.Show("This lesson differs from the text in your editor.", notice.NewButton("Back to your text", action.ResumeDraft, ""))
 		return nil
+	default:
+		return nil
+	}
+	if parsed := editor.Reopen(e.Text); parsed.ErrorLine > 0 {
+		m.Appearance.StopPresenting()
+		m.Panels.Open(panels.TabScript)
+		e.GoToLine(parsed.ErrorLine)
+		return transaction.NoRollback(say.Error("your text can’t be presented until you fix line {line}: {reason}", parsed.ErrorLine, parsed.Error))
 	}
 	return m.Dispatcher.Run(action.Invocation{ID: action.LoadDraft})
 }
