@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"glassraft/core"
+	"glassraft/core/internal/heap"
 	"glassraft/core/say"
 )
 
@@ -44,6 +45,10 @@ var ErrFull = errors.New(say.Text("the run is too large to continue"))
 // SetBudget makes Do refuse new events once Size has reached budget. With or without a budget, Do refuses them if the
 // program is about to run out of memory, and a history never has more than EventsMax events.
 func (h *History) SetBudget(budget int64) { h.budget = budget }
+
+// LimitMemory keeps the garbage of the whole program within the memory limit of histories, also between their events.
+// It changes a setting of the Go runtime, so a library must not call it.
+func LimitMemory() { heap.LimitProcess() }
 
 // Size returns a deterministic estimate of the time and memory that it takes to load the history. See Budget.
 func (h *History) Size() int64 { return h.tree[len(h.tree)-1].size }

@@ -59,10 +59,8 @@ func requireLimitedOutputs(t *testing.T, divisor int) {
 		t.Parallel()
 		looks := "glassraft 1\n" + lively + "log-level none\n" + strings.Repeat(propose+"stabilize\n", 60) + strings.Repeat("raft-log 1\n", 30) + "propose 1 set x 5\n"
 		result := run(t, looks)
-		require.NotEmpty(t, result.Differences)
-		for _, d := range result.Differences {
-			require.ErrorIs(t, d.Err, script.ErrOutput)
-		}
+		require.Len(t, result.Differences, 1, "the script ends at the limit")
+		require.ErrorIs(t, result.Differences[0].Err, script.ErrOutput)
 		require.Less(t, len(result.Text), 70<<20/divisor)
 		require.Greater(t, len(result.Text), 60<<20/divisor)
 	})

@@ -2,6 +2,7 @@ package script
 
 import (
 	"cmp"
+	"errors"
 
 	"glassraft/core/internal/stack"
 	"glassraft/core/script/internal/textfile"
@@ -30,7 +31,7 @@ func Run(f *File) (Result, error) {
 }
 
 // Run runs the remaining commands. For commands that have already run, the result has the script's expected
-// outputs.
+// outputs. It stops if the script has printed too much.
 func (r *Runner) Run() Result {
 	var result Result
 	var outputs []string
@@ -60,6 +61,10 @@ func (r *Runner) Run() Result {
 			o.Output = o.Explained
 		}
 		outputs = append(outputs, o.Output)
+		isAtScriptLimit := r.scriptBytesMax-r.printedBytes < r.commandBytesMax
+		if isAtScriptLimit && errors.Is(o.Err, errOutput) {
+			break // Later commands would only add the same error, and a million of those take too much memory.
+		}
 	}
 	for len(outputs) < len(r.file.Commands) {
 		outputs = append(outputs, "") // the script stopped before this command

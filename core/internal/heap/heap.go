@@ -20,6 +20,14 @@ func BytesMax() uint64 {
 	return max(defaultBytesMax, uint64(limit))
 }
 
+// LimitProcess makes Go collect the garbage before the process outgrows BytesMax, unless GOMEMLIMIT sets another limit.
+// A Guard can do that only when it is checked, so garbage from other work could double the memory.
+func LimitProcess() {
+	if os.Getenv("GOMEMLIMIT") == "" {
+		debug.SetMemoryLimit(defaultBytesMax)
+	}
+}
+
 // Guard keeps the heap below a limit for as long as collecting the garbage can do that. Go alone would let it grow to
 // a multiple of what is in use.
 type Guard struct {

@@ -1,7 +1,4 @@
 package heap
 
-import "runtime/debug"
-
-// A browser can't set GOMEMLIMIT, and never gets memory back from the program. Without a limit, the garbage from drawing
-// a large run would double the memory between the checks of a Guard.
-func init() { debug.SetMemoryLimit(defaultBytesMax) }
+// A browser never gets memory back from the program, and drawing a large run makes much garbage.
+func init() { LimitProcess() }

@@ -1,6 +1,7 @@
 package playcmd
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -110,4 +111,22 @@ func TestPlayGoesOnAfterAPartialRun(t *testing.T) {
 	require.Contains(t, out.String(), "add-nodes")
 	require.Contains(t, out.String(), "The next file.")
 	require.Contains(t, errs.String(), partial+": only part of the run was played")
+}
+
+func TestASavedRunThatPrintsTooMuchIsStillExportedWhole(t *testing.T) {
+	suite.FullOnly(t, "prints 64 MiB")
+	t.Parallel()
+	write := "propose 1 set x " + strings.Repeat("v", 60_000) + "\nstabilize\n"
+	parsed, err := script.Parse("glassraft 1\nadd-nodes 9 voters=(1,2,3,4,5,6,7,8,9)\ncampaign 1\nstabilize\n" + strings.Repeat(write, 60))
+	require.NoError(t, err)
+	runner, err := script.NewRunner(parsed)
+	require.NoError(t, err)
+	runner.Mute()
+	require.Empty(t, runner.Run().Differences)
+	saved := written(t, string(script.Save(runner.History())))
+
+	var errs strings.Builder
+	require.Equal(t, cli.StatusOK, run(t.Context(), []string{"play", "-story", saved}, io.Discard, &errs), errs.String())
+	require.Equal(t, cli.StatusFailed, run(t.Context(), []string{"play", saved}, io.Discard, &errs))
+	require.Equal(t, 1, strings.Count(errs.String(), "too much output"))
 }
