@@ -52,10 +52,16 @@ func (h *History) Origin(id EventID) Origin {
 }
 
 // IsAction reports whether an event interferes with the cluster, as a fault, a repair or a request does, whoever caused
-// it. Routine work (schedule.IsRoutine) and the scheduler's snapshots don't.
+// it. Routine work (schedule.IsRoutine) doesn't, and nor does a snapshot that the scheduler took or may have taken.
 func (h *History) IsAction(id EventID) bool {
 	n := h.node(id)
-	return n.event != nil && n.actor != Scheduler && !schedule.IsRoutine(n.event)
+	if n.event == nil || n.actor == Scheduler {
+		return false
+	}
+	if n.actor == Unknown {
+		return schedule.IsFromWeather(n.event)
+	}
+	return !schedule.IsRoutine(n.event)
 }
 
 // shareSchedule returns the value of treeNode.schedule for an event after the current one. The settings rarely change,

@@ -174,3 +174,22 @@ func TestOriginsAddLittleToALink(t *testing.T) {
 		require.LessOrEqual(t, 100*with, 105*without, name)
 	}
 }
+
+// In a run of an earlier release, the scheduler may have taken the snapshot.
+func TestASnapshotOfUnknownOriginIsNoAction(t *testing.T) {
+	t.Parallel()
+	h, err := history.New(core.Defaults(), nil)
+	require.NoError(t, err)
+	for _, e := range []core.Event{core.AddNodes{Count: 1, Voters: []core.NodeID{1}}, core.Campaign{Node: 1}} {
+		_, err = h.Do(e)
+		require.NoError(t, err)
+	}
+	require.True(t, h.IsAction(h.At()))
+	for h.Cluster().Nodes()[0].HasReady() {
+		_, err = h.Do(core.Ready{Node: 1})
+		require.NoError(t, err)
+	}
+	_, err = h.Do(core.TakeSnapshot{Node: 1})
+	require.NoError(t, err)
+	require.False(t, h.IsAction(h.At()))
+}
