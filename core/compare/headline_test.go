@@ -97,3 +97,10 @@ func TestTheAdviceAboutTheFirstElectionWorks(t *testing.T) {
 	require.Empty(t, c.Warnings())
 	require.True(t, c.Outage().IsAlwaysZero())
 }
+
+func TestAnOutageThatOutlastsOneSideIsNotBounded(t *testing.T) {
+	t.Parallel()
+	c := ask(t, busy+"crash $leader\ncrash $follower\n", "nodes=5", few)
+	require.Equal(t, []string{"With three nodes, some runs end in an outage, which may never end."}, c.Warnings())
+	require.Regexp(t, `^at least \d+ ms lower$`, c.Outage().Answer())
+}

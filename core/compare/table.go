@@ -28,6 +28,9 @@ func (c *Comparison) Legend() say.Text {
 func (r Row) Answer() say.Text {
 	size := func(amount float64) say.Text { return r.Format(Value{Amount: math.Abs(amount)}) }
 	between := func(least, most float64) say.Text {
+		if r.Mean[A].IsCutOff || r.Mean[B].IsCutOff {
+			return r.Format(Value{Amount: math.Abs(least), IsCutOff: true})
+		}
 		if size(least) == size(most) {
 			return size(least)
 		}

@@ -23,17 +23,13 @@ func (c *Comparison) Warnings() (warnings []say.Text) {
 		warnings = append(warnings, say.Fill("The write outage isn’t measured, because no client keeps writing. Add “{command}” before the faults.",
 			say.Verbatim("add-clients 3")))
 	}
-	neverEnds := func(r Row) bool { return r.isOutage && r.Mean[A].IsCutOff && r.Mean[B].IsCutOff }
-	if slices.ContainsFunc(c.Rows, neverEnds) {
-		warnings = append(warnings, say.Text("On both sides, some runs end in an outage, so nobody knows which would last longer."))
-	}
 	hasLeases := func(o core.Options) bool { return o.LeaseReads }
 	isExposed := slices.ContainsFunc(c.Incidents, func(i Incident) bool { return i.What == deposedLeader })
 	if !isExposed && slices.ContainsFunc(slices.Concat(nodeOptions(c.Scripts[A]), nodeOptions(c.Scripts[B])), hasLeases) {
 		warnings = append(warnings, say.Text("Lease reads can be stale if a leader is cut off or frozen, although no repeat came to that."))
 	}
 	names := c.Names()
-	for _, describe := range []func(side int) say.Text{c.rareOutage, c.firstElection, c.ignoredDiskTimes, c.fixedSeed} {
+	for _, describe := range []func(side int) say.Text{c.lastingOutage, c.rareOutage, c.firstElection, c.ignoredDiskTimes, c.fixedSeed} {
 		texts := [2]say.Text{describe(A), describe(B)}
 		if texts[A] == texts[B] && texts[A] != "" {
 			warnings = append(warnings, say.Fill("On both sides, {warning}", texts[A]))
@@ -46,6 +42,14 @@ func (c *Comparison) Warnings() (warnings []say.Text) {
 		}
 	}
 	return warnings
+}
+
+// lastingOutage warns if an outage was still going on when a run ended, because its length is then only a lower bound.
+func (c *Comparison) lastingOutage(side int) say.Text {
+	if slices.ContainsFunc(c.Rows, func(r Row) bool { return r.isOutage && r.Mean[side].IsCutOff }) {
+		return "some runs end in an outage, which may never end."
+	}
+	return ""
 }
 
 // rareOutage describes an outage that most repeats don't have, because its mean says little.
