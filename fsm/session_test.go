@@ -37,6 +37,24 @@ func TestSessionAdvancesOnlyWithARequestThatIsValid(t *testing.T) {
 	}
 }
 
+func TestTheErrorsOfSessionsDifferFromThoseOfCommands(t *testing.T) {
+	t.Parallel()
+	kv := fsm.NewKV()
+	isSessionError := func(request string) bool {
+		response, err := kv.Apply(kv.LastApplied()+1, []byte(request))
+		require.NoError(t, err)
+		return response.IsSessionError()
+	}
+	require.False(t, isSessionError("@a/2 nop"), "the command's error")
+	require.False(t, isSessionError("@a/2 nop"), "its retry")
+	require.True(t, isSessionError("@a/2 get x"), "a reused number")
+	require.True(t, isSessionError("@a/1 get x"), "a stale number")
+	for i := 1; i < fsm.SessionsMax; i++ {
+		require.False(t, isSessionError(fmt.Sprintf("@c%d/1 get x", i)))
+	}
+	require.True(t, isSessionError("@late/1 get x"), "no room")
+}
+
 func TestOnceAppliesTheSameRequestOnce(t *testing.T) {
 	t.Parallel()
 	var sessions fsm.Sessions
