@@ -75,6 +75,8 @@ type Entry struct {
 	Leader  core.NodeID
 	Applied bool // at least one node has applied it
 	Void    bool // applied without effect: skipped as a repeated or stale request, or a change that raft emptied
+	// Declined says that the state machine's response was an error, "differs" or "not found", so nothing has changed.
+	Declined bool
 
 	write string // the text of a write; empty for a membership change
 }
@@ -279,6 +281,7 @@ func (a *Attempt) markApplied(id core.LogID, fx *core.Applied) {
 	a.Entries = slices.Clone(a.Entries)
 	a.Entries[i].Applied = true
 	a.Entries[i].Void = isEmptied || fx.SkippedBySequence > 0
+	a.Entries[i].Declined = slices.Contains([]fsm.Status{fsm.StatusError, fsm.StatusDiffers, fsm.StatusNotFound}, fx.Response.Status)
 }
 
 // onReadIndexSent marks a forwarded read as Unchecked if the leader has answered it without asking a majority.
