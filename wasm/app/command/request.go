@@ -28,7 +28,10 @@ func parseRequest(text string) (string, error) {
 	unquoted := command
 	unquoted.Value = strings.Trim(command.Value, `"`) // The suggestion adds the quotes that it needs.
 	suggestion := say.Verbatim(session + unquoted.String())
-	switch {
+	verb, _, _ := strings.Cut(rest, " ")
+	switch usage := fsm.Verb(verb).Usage(); {
+	case !ok && usage != "":
+		return "", say.Error("Write it like this: {request}", say.Verbatim(usage))
 	case ok && session != "" && view.CheckRequest(session+"get x") != nil:
 		return "", say.Error("A session needs a short name in plain English letters and a number from 1, as in @anna/1 x=5.")
 	case !isValid, strings.HasPrefix(command.Key, "@"):
@@ -79,8 +82,8 @@ func parseKey(text string) (string, error) {
 	return "", say.Error("Type the key to read, such as x.")
 }
 
-// parseShortForm parses x=5 (set), x+abc (append), x:5→6 (compare and swap) and del x. It is the inverse of
-// view.RequestLabel for keys without spaces or operators.
+// parseShortForm parses x=5 (set), x+abc (append), x:5→6 (compare and swap) and del x. For these verbs, it is the
+// inverse of view.RequestLabel, unless the key has spaces or operators. Any other verb must be typed in its long form.
 func parseShortForm(text string) (fsm.Command, bool) {
 	if before, _, _ := strings.Cut(text, "="); strings.Contains(before, "＝") {
 		text = strings.Replace(text, "＝", "=", 1) // as a Chinese or Japanese keyboard types it

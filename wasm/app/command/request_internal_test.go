@@ -41,6 +41,19 @@ func TestAnAmbiguousShortFormIsRefusedWithACommandThatWorks(t *testing.T) {
 	require.ErrorContains(t, err, "plain English letters")
 }
 
+func TestAVerbWithTheWrongOperandsGetsItsUsage(t *testing.T) {
+	t.Parallel()
+	for typed, want := range map[string]string{
+		"cas x 5": "cas KEY OLD NEW", "@anna/1 append x": "append KEY VALUE", "get": "get KEY", "set x a b": "set KEY VALUE",
+	} {
+		_, err := parseRequest(typed)
+		require.EqualError(t, err, "Write it like this: "+want, typed)
+	}
+	request, err := parseRequest("set = 5 6") // A key may be named like a verb.
+	require.NoError(t, err)
+	require.Equal(t, `set set "5 6"`, request)
+}
+
 func FuzzParseRequest(f *testing.F) {
 	for _, text := range []string{"x=5", "x:1→2", "del x", `a"+b`, "set x 1", "x=1, y=2", "@a/1 x-=1"} {
 		f.Add(text)
