@@ -91,7 +91,7 @@ func (m *match) doubtMatchingClues(clues []clue) {
 		hasID := isWholeID && detail.origin == c.origin
 		if c.fitsNamesakes() && mayNameUploader && !hasID {
 			m.others = union(m.others, c.students)
-			d := newDoubt("“{name}” fits several students, and only “{detail}” tells them apart.", quoted(c.text), quoted(detail.text))
+			d := describeNamesakes(c.text, detail.text)
 			containsWholeName := detail.kind == kindName && strings.Contains(c.text, detail.text)
 			if containsWholeName {
 				d = newDoubt("“{name}” also fits another student, who may be a partner.", quoted(c.text))
@@ -104,6 +104,10 @@ func (m *match) doubtMatchingClues(clues []clue) {
 	if !isConfirmed && first.doubt.reason != sharedName {
 		m.addDoubt(first.doubt)
 	}
+}
+
+func describeNamesakes(name, detail string) doubt {
+	return newDoubt("“{name}” fits several students, and only “{detail}” tells them apart.", quoted(name), quoted(detail))
 }
 
 // doubtPath adds a doubt for each stray, and another if the only clue is a login that is also a classmate's name. It

@@ -33,8 +33,8 @@ func textsOf(doubts []doubt) (texts []string) {
 	return texts
 }
 
-// reasonOf returns a key that is the same for lists with the same kinds of doubt.
-func reasonOf(doubts []doubt) (key string) {
+// batchKeyOf returns a key that is the same for lists with the same kinds of doubt.
+func batchKeyOf(doubts []doubt) (key string) {
 	for _, d := range doubts {
 		key += d.reason + "\n"
 	}

@@ -133,8 +133,8 @@ func (g *gradebook) listUpload(book *table.Gradebook, r *checked) {
 	}
 	if r.mayHoldResult() || len(m.students) == 0 || m.basis == basisTeacher {
 		u := table.Upload{Key: r.key, Who: r.row.Who, Source: source, Why: why, Students: m.students, Likely: likely, IsAssigned: m.basis == basisTeacher}
-		if m.reason != "" && len(r.teamMates) == 0 {
-			u.Reason, u.Why = m.reason, m.why
+		if m.batchKey != "" && len(r.teamMates) == 0 {
+			u.Reason, u.Why = m.batchKey, m.why
 		}
 		book.Uploads = append(book.Uploads, u)
 	}
