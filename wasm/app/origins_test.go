@@ -53,11 +53,11 @@ func TestWhatIfSaysThatAnEarlierReleasesFaultsAreFixed(t *testing.T) {
 // user crashed S2 and asked a question.
 func TestTheSamplesOfVersion4OpenWithTheirOrigins(t *testing.T) {
 	t.Parallel()
-	fragment := frozen(t, "version4/link.txt")
+	fragment := frozen(t, "release17/link.txt")
 	require.True(t, strings.HasPrefix(fragment, "run4."))
 	b := pagetest.NewBrowser()
-	b.Runs["kept-1"] = frozen(t, "version4/kept.json")
-	for _, x := range []*pagetest.Tab{openedFile(t, "version4/run.graft"), openedLink(t, fragment), b.Open(t, "kept-1", "")} {
+	b.Runs["kept-1"] = frozen(t, "release17/kept.json")
+	for _, x := range []*pagetest.Tab{openedFile(t, "release17/run.graft"), openedLink(t, fragment), b.Open(t, "kept-1", "")} {
 		h, actors := x.Session.Run(), map[history.Actor]int{}
 		for _, id := range h.Line() {
 			origin := h.Origin(id)
