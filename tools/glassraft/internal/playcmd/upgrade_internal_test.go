@@ -9,7 +9,7 @@ import (
 	"glassraft/tools/glassraft/internal/cli"
 )
 
-// Since 1.6, a session in a snapshot has a hash. This follows the step in docs/upgrading.md.
+// Since 1.6, a session in a snapshot has a hash.
 func TestRewriteUpdatesTheSizeOfASnapshotWithSessions(t *testing.T) {
 	t.Parallel()
 	file := written(t, "glassraft 1\nlog-level none\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\npropose 1 @a/1 set x 1\nstabilize\n"+
