@@ -13,8 +13,7 @@ import (
 	"glassraft/core/logs"
 )
 
-// The time and the memory must grow in proportion to the lines. docs/measurements.md has the
-// figures.
+// The time and the memory must grow in proportion to the lines.
 func BenchmarkExplain(b *testing.B) {
 	for _, kind := range []struct {
 		name  string
