@@ -184,6 +184,19 @@ func TestTheSituationAndANoticeLeaveThePhonesBarInPlace(t *testing.T) {
 	require.Equal(t, bar, places(), "with a selection")
 }
 
+func TestALongSuggestionStaysInsideItsButton(t *testing.T) {
+	t.Parallel()
+	p := openPhone(t)
+	p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nadd-nodes 1\n"+
+		"propose-conf-change 1 v4 r3 transition=explicit\nrun for 400ms\n")
+	for i := 0; i < 30 && !p.exists("suggestion.1"); i++ {
+		p.press("next")
+	}
+	p.waitText("suggestion.1", "Leave the joint configuration")
+	button := query(testID("suggestion.1"))
+	require.Zero(t, evaluate[int](p, button+".scrollWidth - "+button+".clientWidth"))
+}
+
 func TestAPhoneOffersTheSpeedAndTheWayOutOfStorage(t *testing.T) {
 	t.Parallel()
 	p := openPhone(t)
