@@ -187,7 +187,12 @@ func (n *Narrator) tellOverdue(r *request, a ledger.Attempt) {
 	if full := n.fullWindows(a.Entry()); full != 0 {
 		cause = join(cause, say.Fill("the window of unacknowledged appends to {nodes} is full", listOf(full)))
 	}
-	if r.kind == core.KindRead && deadend.ReadAwaitsNobody(n.cluster, n.node(r.id.Node)) {
+	asked := n.node(r.id.Node)
+	if leader := n.node(asked.State().Leader); a.Confirmed && leader != nil && asked.Applied() < leader.State().Commit {
+		cause = join(cause, say.Fill("{node} must catch up first, and has applied only index {applied} of {commit}",
+			r.id.Node, asked.Applied(), leader.State().Commit))
+	}
+	if r.kind == core.KindRead && deadend.ReadAwaitsNobody(n.cluster, asked) {
 		cause = say.Text("only the answer to a heartbeat confirms a read, and no other member is left to send one")
 	}
 	if a.IsLeftBehind(n.cluster) {

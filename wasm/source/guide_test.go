@@ -190,7 +190,7 @@ func TestTerminalPrintsACommit(t *testing.T) {
 	text := printed()
 	for _, want := range []string{
 		"a changed copy", "Calls on S1", "MaybeUpdate S2: 0 → 1", "raftLog.maybeCommit true ← decides", "commitTo 0 → 1", "bcastAppend 1 message",
-		"1 = 1 That entry is from this term", "Rule: Commit in your own term",
+		"1 = 1 That entry is from this term", "Rule: Commit by majority, in your term",
 	} {
 		require.Contains(t, text, want)
 	}

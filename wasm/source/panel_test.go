@@ -145,7 +145,7 @@ func TestPanelOpensAtTheDecision(t *testing.T) {
 	require.Equal(t, "raftLog.maybeCommit decides", u.textOf(u.one("aria-selected", "true")))
 	require.Equal(t, "Calls on S1", attrOf(u.one("role", "tree"), "aria-label"))
 	require.Contains(t, u.text("source-card"), "1 ≠ 0 true")
-	require.Contains(t, u.text("source-rule"), "Commit in your own term")
+	require.Contains(t, u.text("source-rule"), "Commit by majority, in your term")
 	require.Equal(t, "Figure 2", u.one("data-arg", panels.TabReference).Text)
 	require.Equal(t, "Lesson", u.one("data-arg", "figure-8-overwritten").Text)
 	require.Contains(t, u.textOf(u.one("class", "ran")), "at = {term:1 index:1}")

@@ -95,6 +95,11 @@ func TestWhySaysWhichVotersDecided(t *testing.T) {
 			"read at a removed node", "add-nodes 1; propose-conf-change 1 r3; >; propose-conf-change 1 v4; >; read 3 x; >",
 			"", []string{"(remove S3)", "S3 isn’t a member, so S1 sends it no entries."},
 		},
+		{"write without a majority", "crash 2; crash 3; propose 1 set x 1; >", "x=1 is stuck", []string{"Commit by majority"}},
+		{
+			"read at a follower that is behind", "disk 2 hang; propose 1 set x 1; >; read 2 x; >is still waiting",
+			"S2 must catch up first", nil,
+		},
 		{"snapshot without compaction", "crash 3; propose 1 set x 1; >; snapshot 1; restart 3; >retries", "", []string{"needn’t send a snapshot"}},
 		{
 			"lost snapshot", "crash 3; propose 1 set x 1; >; snapshot 1; compact 1 2; restart 3; >a snapshot; crash 3; >",
@@ -116,7 +121,7 @@ func TestWhySaysWhichVotersDecided(t *testing.T) {
 			for _, text := range c.why {
 				require.Equal(t, 1, strings.Count(why, text), "%q in %s", text, why)
 			}
-			require.False(t, strings.HasPrefix(c.name, "joint") && strings.Contains(why, "Commit in your own term"), why)
+			require.False(t, strings.HasPrefix(c.name, "joint") && strings.Contains(why, "Commit by majority"), why)
 		})
 	}
 }
@@ -161,6 +166,16 @@ func TestAHeadlineNamesTheRequestsThatOneEventAnswers(t *testing.T) {
 		m := lecture(t, joint+"crash 4; crash 5; "+requests+"restart 4; >commits")
 		pagetest.Click(t, m, action.Next, "")
 		require.Equal(t, want, m.Session.Description().Headline)
+	}
+}
+
+func TestWhyGivesTheResultOfEachRequestThatAHeadlineCounts(t *testing.T) {
+	t.Parallel()
+	// S1 applies the last two entries in separate events.
+	m := lecture(t, "propose 1 set x 4; propose 1 cas x 9 5; propose 1 set y 1; >y=1 and 1 other request")
+	why := panelText(t, m, panels.TabWhy, ui.RootWhy)
+	for _, result := range []string{"“cas x 9 5”: differs: 4", "“set y 1”: ok"} {
+		require.Equal(t, 1, strings.Count(why, result), "%q in %s", result, why)
 	}
 }
 
