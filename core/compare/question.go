@@ -89,7 +89,7 @@ func (q Question) differences() []difference {
 	nodes := [2]int{Nodes(q.Scripts[A]), Nodes(q.Scripts[B])}
 	hasOtherSize := nodes[A] != nodes[B] && nodes[A] > 0 && nodes[B] > 0
 	if hasOtherSize {
-		list = append(list, changed("with {count} nodes", inWords(nodes[A]), inWords(nodes[B])))
+		list = append(list, sizeDifference(nodes))
 	}
 	configs := [2]core.Config{StartingConfig(q.Scripts[A]), StartingConfig(q.Scripts[B])}
 	list = append(list, settingDifferences(configs)...)
@@ -137,9 +137,22 @@ func either(a, b say.Text) difference {
 	return difference{names, names[B]}
 }
 
+func sizeDifference(nodes [2]int) difference {
+	if min(nodes[A], nodes[B]) > 1 {
+		return changed("with {count} nodes", inWords(nodes[A]), inWords(nodes[B]))
+	}
+	size := func(count int) say.Text {
+		if count == 1 {
+			return "a single node"
+		}
+		return say.Fill("{count} nodes", inWords(count))
+	}
+	return changed("with {what}", size(nodes[A]), size(nodes[B]))
+}
+
 func inWords(count int) say.Text {
 	words := []say.Text{2: "two", "three", "four", "five", "six", "seven", "eight", "nine"}
-	if count < 2 || count >= len(words) {
+	if count >= len(words) {
 		return strconv.Itoa(count)
 	}
 	return words[count]

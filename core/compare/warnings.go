@@ -19,7 +19,7 @@ func (c *Comparison) Warnings() (warnings []say.Text) {
 			"{n} repeat doesn’t count, because a command failed. It may be the worst one.",
 			"{n} repeats don’t count, because a command failed. They may be the worst ones."))
 	}
-	if counted >= pairsMin && c.Rows[writeOutage].Verdict == Unmeasured {
+	if counted >= RepeatsMin && c.Rows[writeOutage].Verdict == Unmeasured {
 		warnings = append(warnings, say.Fill("The write outage isn’t measured, because no client keeps writing. Add “{command}” before the faults.",
 			say.Verbatim("add-clients 3")))
 	}
