@@ -5,16 +5,20 @@ import (
 	"os"
 	"runtime/debug"
 	"runtime/metrics"
+	"sync/atomic"
 )
 
 // defaultBytesMax fits a laptop, and is more than a million ordinary events need.
 const defaultBytesMax = 2 << 30
 
+// isProcessLimited is true if the runtime's memory limit is this package's, and not the user's.
+var isProcessLimited atomic.Bool
+
 // BytesMax returns how much memory the program may use: 2 GiB, or more if GOMEMLIMIT allows it. A smaller GOMEMLIMIT
 // doesn't lower it, because that only asks Go to collect the garbage more often.
 func BytesMax() uint64 {
 	limit := debug.SetMemoryLimit(-1)
-	if limit == math.MaxInt64 && os.Getenv("GOMEMLIMIT") != "off" { // The runtime reports "off" like no setting.
+	if isProcessLimited.Load() || limit == math.MaxInt64 && os.Getenv("GOMEMLIMIT") != "off" { // The runtime reports "off" like no setting.
 		return defaultBytesMax
 	}
 	return max(defaultBytesMax, uint64(limit))
@@ -25,6 +29,7 @@ func BytesMax() uint64 {
 func LimitProcess() {
 	if os.Getenv("GOMEMLIMIT") == "" {
 		debug.SetMemoryLimit(defaultBytesMax)
+		isProcessLimited.Store(true)
 	}
 }
 
@@ -56,15 +61,32 @@ func (g *Guard) IsStillFull() bool { return g.isFull && g.collect() }
 
 func (g *Guard) collect() (isFull bool) {
 	debug.FreeOSMemory() // A mere collection would leave gaps that the process still holds.
-	g.plan(g.allocatedBytes())
+	liveBytes := g.allocatedBytes()
+	g.plan(liveBytes)
+	if isProcessLimited.Load() {
+		g.allowGrowth(g.collectAt - liveBytes)
+	}
 	return g.isFull
+}
+
+// allowGrowth lets the heap grow by some bytes within the runtime's limit. That limit also counts the gaps between
+// objects. If it left no room, Go would collect the garbage all the time, and Check would never find the heap full.
+func (g *Guard) allowGrowth(bytes uint64) {
+	samples := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	metrics.Read(samples)
+	held, margin := samples[0].Value.Uint64()-samples[1].Value.Uint64(), g.bytesMax/16
+	debug.SetMemoryLimit(int64(max(g.bytesMax, held+bytes+margin)))
 }
 
 // plan decides when to collect next. That is well before the limit if possible, because the process needs more than
 // its heap. But there is always some room, so that a program with a full heap doesn't collect after every event.
 func (g *Guard) plan(liveBytes uint64) {
-	needed := liveBytes + g.bytesMax/10
-	g.collectAt, g.isFull = max(g.bytesMax/4*3, needed), needed > g.bytesMax
+	room := g.bytesMax / 10
+	g.isFull = liveBytes+room > g.bytesMax
+	if !g.isFull { // Look again soon after the heap may have become full.
+		room = min(room, g.bytesMax-room-liveBytes+g.bytesMax/50)
+	}
+	g.collectAt = max(g.bytesMax/4*3, liveBytes+room)
 }
 
 func (g *Guard) allocatedBytes() uint64 {
