@@ -27,7 +27,7 @@ func (r *roster) credit(v evidence, students []int) match {
 		}
 	}
 	switch {
-	case first.isGroup() && first.origin == originLMS:
+	case first.isGroup() && first.origin == originLMS && r.confirmsLMS(v, students):
 		m.isCertain = true
 		m.remarks = append(m.remarks, say.Fill("It counts for each member of “{group}”.", quoted(first.text)))
 	case first.isGroup(): // The student may work alone, and only mention their tutorial group.
@@ -43,6 +43,18 @@ func (r *roster) credit(v evidence, students []int) match {
 	}
 	r.doubtStatedNames(&m, v)
 	return m
+}
+
+// confirmsLMS reports whether a path that names a group as its uploader must have been written by an LMS. A student's
+// own file name fits Canvas's pattern if it has two numbers, and Blackboard's if it has a timestamp.
+func (r *roster) confirmsLMS(v evidence, members []int) bool {
+	switch v.lms {
+	case "Canvas":
+		return r.isCanvas && slices.ContainsFunc(members, func(i int) bool { return r.students[i].id() == v.student.id() })
+	case "Blackboard":
+		return strings.HasPrefix(v.path[v.uploaderSpan.end:], "_attempt_")
+	}
+	return true
 }
 
 // isCertain reports whether a listed email address or an LMS's uploader identifies the students beyond doubt. It is

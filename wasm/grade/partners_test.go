@@ -29,6 +29,9 @@ func TestAGroupsNameIsAQuestionUnlessItIsTheUploader(t *testing.T) {
 		"as a folder":        solvedBy(t, "Group 2/hw4.txt", "Ida Marsh"),
 		"in an archive":      {"group2.zip", zipOf(t, solvedBy(t, "hw4.txt", "")...)},
 		"next to an address": solvedBy(t, "Group 2 ida@uni.example.txt", "Ida Marsh"),
+		"with a year and id": solvedBy(t, "group2_2027_5100201_hw4.txt", "Ida Marsh"),
+		"with an id and day": solvedBy(t, "group2_5100201_20270106_hw4.txt", ""),
+		"with a timestamp":   solvedBy(t, "hw4_group2_final_2027-01-06-10-00-00.txt", ""),
 	} {
 		uploads = append(uploads, others...)
 		book := bookOf(t, tutorials, uploads...)
@@ -37,6 +40,27 @@ func TestAGroupsNameIsAQuestionUnlessItIsTheUploader(t *testing.T) {
 		require.Equal(t, "yyyyy", marks(afterSayingYes(t, tutorials, uploads...)), name)
 	}
 	require.Equal(t, "YYYyy", marks(bookOf(t, tutorials, append(solvedBy(t, "Group 2_305_assignsubmission_file/a.txt", ""), others...)...)))
+}
+
+func TestAGroupsUploadIsCertainIfTheLMSIsRecognised(t *testing.T) {
+	t.Parallel()
+	const class = "Student,ID,SIS User ID,SIS Login ID,Section,Team\nIda Marsh,34093,5100201,imarsh,A,Red\n" +
+		"Jon Pike,34094,5100202,jpike,A,Red\nAl Roth,34095,5100206,aroth,A,Blue\n"
+	for path, want := range map[string]string{
+		"red_34093_20849023_hw.txt":                  "YYy",
+		"red_5100201_20270106_hw.txt":                "QQy",
+		"red_6824_5100201_hw.txt":                    "QQy",
+		"HW4_Red_attempt_2027-01-06-10-00-00_hw.txt": "YYy",
+	} {
+		require.Equal(t, want, marks(bookOf(t, class, solvedBy(t, path, "", "aroth.txt", "")...)), path)
+	}
+}
+
+func TestNamedPartnersAreSuggestedWithoutTheirTeamMates(t *testing.T) {
+	t.Parallel()
+	for typed, want := range map[string]string{"Ida Marsh & Wei Zhang": "Q--Q-", "Ida Marsh & Jon Pike": "QQ---"} {
+		require.Equal(t, want, marks(bookOf(t, tutorials, solvedBy(t, "hw.txt", typed)...)), typed)
+	}
 }
 
 func TestASubmissionThatNamesTwoStudentsSuggestsBoth(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 func (g *gradebook) askAboutTeamMates() {
 	for i := range g.roster.students {
 		for _, a := range g.assignments {
-			if g.resultOf([]int{i}, a) != nil {
+			if g.resultOf([]int{i}, a, i) != nil {
 				continue
 			}
 			if r, team := g.resultOfGroup(i, a); r != nil && !slices.Contains(r.teamMates, i) {
@@ -32,7 +32,7 @@ func (g *gradebook) askAboutTeamMates() {
 func (g *gradebook) resultOfGroup(student int, a assignment) (r *checked, name string) {
 	for _, each := range g.roster.groupsOf[student] {
 		if members := g.roster.members[each.key]; len(members) <= teamSizeMax {
-			r = g.resultOf(members, a)
+			r = g.resultOf(members, a, student)
 		}
 		if r = cmp.Or(r, g.byPhrase[phraseKey{groupKey(each.name), a.knownChallenge}]); r != nil {
 			return r, each.name
@@ -42,12 +42,14 @@ func (g *gradebook) resultOfGroup(student int, a assignment) (r *checked, name s
 }
 
 // resultOf returns a result for a challenge that is certainly or probably from one of the students, or nil. It prefers
-// a solution.
-func (g *gradebook) resultOf(students []int, a assignment) (best *checked) {
+// a solution. A result that names partners says who worked on it, so it is returned only if claimant is among them.
+func (g *gradebook) resultOf(students []int, a assignment, claimant int) (best *checked) {
 	for _, i := range students {
 		for _, r := range slices.Concat(g.handedIn[i], g.mentionedIn[i]) {
 			isTheirs := slices.Contains(r.match.students, i) || slices.Contains(r.match.likely, i)
-			if isTheirs && r.mayBeFor(a) && (best == nil || r.row.Solved && !best.row.Solved) {
+			named := slices.Concat(r.match.students, r.match.likely, r.match.partners)
+			isClosed := len(r.match.partners) > 0 && !slices.Contains(named, claimant)
+			if isTheirs && !isClosed && r.mayBeFor(a) && (best == nil || r.row.Solved && !best.row.Solved) {
 				best = r
 			}
 		}
