@@ -23,7 +23,7 @@
 //
 //  1. archive.go opens archives, and encoding.go decompresses and decodes the bytes.
 //  2. lines.go splits the text into lines. For an export, document.go (JSON) or table.go (CSV) finds the entries, and
-//     entry.go extracts the line from each.
+//     entry.go extracts the line from each. reflow.go first undoes the word wrapping of a paste that is run together.
 //  3. order.go puts the oldest line first.
 //  4. reader.go reads the lines. paste.go and folds.go repair damage from copying and pasting, and wrappers.go removes
 //     what k0s and CloudWatch add.

@@ -27,8 +27,9 @@ var jsonRecords = []string{
 	`{"level":"warn","ts":"2025-03-04T08:15:12.120Z","caller":"wal/wal.go:1","msg":"a slow disk","error":"no luck"}`,
 }
 
-func TestRecordsThatAreRunTogetherSurviveEveryWidth(t *testing.T) {
-	t.Parallel()
+// pastes returns a few minutes of records in each format.
+func pastes() map[string][]string {
+	all := map[string][]string{}
 	prefixed := func(prefix string, records []string) (all []string) {
 		for _, r := range records {
 			all = append(all, prefix+r)
@@ -40,6 +41,8 @@ func TestRecordsThatAreRunTogetherSurviveEveryWidth(t *testing.T) {
 		"JSON":                jsonRecords,
 		"JSON with times":     prefixed(stamp, jsonRecords),
 		"JSON in the journal": prefixed(journal, jsonRecords),
+		"JSON from a runtime": prefixed(stamp+"stderr F ", jsonRecords),
+		"JSON from Compose":   prefixed("etcd1  | ", jsonRecords),
 		"JSON in a web page":  strings.Split(strings.ReplaceAll(strings.Join(jsonRecords, "\n"), `"`, "&quot;"), "\n"),
 		"text": {
 			"2025-03-04 08:15:10.000200 E | rafthttp: failed to read 5be1c07a92d3f481 on stream Message (read tcp 192.0.2.11:41000->192.0.2.12:2380: i/o timeout)",
@@ -52,12 +55,18 @@ func TestRecordsThatAreRunTogetherSurviveEveryWidth(t *testing.T) {
 			"2025-03-04T08:15:11.120Z\twarn\twal/wal.go:1\ta slow disk\t" + `{"error": "no luck"}`,
 		},
 	} {
-		var records []string
 		for minute := range 4 {
 			for _, r := range round {
-				records = append(records, strings.ReplaceAll(r, "08:15:", fmt.Sprintf("08:%d:", 15+minute)))
+				all[name] = append(all[name], strings.ReplaceAll(r, "08:15:", fmt.Sprintf("08:%d:", 15+minute)))
 			}
 		}
+	}
+	return all
+}
+
+func TestRecordsThatAreRunTogetherSurviveEveryWidth(t *testing.T) {
+	t.Parallel()
+	for name, records := range pastes() {
 		want := describe(strings.Join(records, "\n"))
 		require.Len(t, want, len(records), name)
 		for _, glue := range []string{"", " "} {
@@ -76,12 +85,12 @@ func foldAtWords(text string, width int) string {
 	var b strings.Builder
 	for utf8.RuneCountInString(text) > width {
 		runes := []rune(text)
-		end := strings.LastIndexByte(string(runes[:width+1]), ' ')
+		end := strings.LastIndexAny(string(runes[:width+1]), " \t")
 		if end < 0 {
 			end = len(string(runes[:width]))
 		}
 		b.WriteString(text[:end] + "\n")
-		text = strings.TrimPrefix(text[end:], " ")
+		text = strings.TrimLeft(text[end:], " \t")
 	}
 	return b.String() + text + "\n"
 }
@@ -97,6 +106,29 @@ func TestRecordsThatAreRunTogetherSurviveWrappingAtWords(t *testing.T) {
 			require.Equal(t, want, squeeze(foldAtWords(strings.Join(records, glue), width)), "joined by %q, at width %d", glue, width)
 		}
 	}
+}
+
+func TestPrefixesAndTextRecordsSurviveWrappingAtWords(t *testing.T) {
+	t.Parallel()
+	squeeze := func(text string) string { return strings.ReplaceAll(strings.Join(describe(text), "\n"), " ", "") }
+	for name, records := range pastes() {
+		want := squeeze(strings.Join(records, "\n"))
+		var misread []int
+		for width := 60; width <= 300; width++ {
+			if want != squeeze(foldAtWords(strings.Join(records, " "), width)) {
+				misread = append(misread, width)
+			}
+		}
+		if misread != nil {
+			t.Errorf("%s is misread at the widths %v", name, misread)
+		}
+	}
+}
+
+func TestLinesOfSimilarLengthAreNotTakenForWrapped(t *testing.T) {
+	t.Parallel()
+	got := describe("[pod/etcd-10/etcd] " + capnslog + "\n[pod/a/etcd] " + capnslog + "\n[pod/b/etcd] " + capnslog + "\n")
+	require.Equal(t, []string{"etcd-10|W|a slow disk", "a|W|a slow disk", "b|W|a slow disk"}, got)
 }
 
 func TestTheEndOfARecordIsNoWriter(t *testing.T) {

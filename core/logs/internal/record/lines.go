@@ -35,7 +35,11 @@ type splitter struct {
 const titleLinesMax = 8
 
 func newSplitter(from io.Reader) *splitter {
-	return &splitter{from: bufio.NewReaderSize(decode(from), bufferBytes), probeTo: titleLinesMax}
+	text := bufio.NewReaderSize(decode(from), bufferBytes)
+	if all, err := text.Peek(bufferBytes); errors.Is(err, io.EOF) { // A paste is short.
+		text.Reset(bytes.NewReader(reflow(all)))
+	}
+	return &splitter{from: text, probeTo: titleLinesMax}
 }
 
 // next reads the next item. It returns false at the end or after an error.
