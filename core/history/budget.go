@@ -2,6 +2,7 @@ package history
 
 import (
 	"errors"
+	"maps"
 
 	"glassraft/core"
 	"glassraft/core/internal/heap"
@@ -34,6 +35,8 @@ const (
 	// heapBlameFrom is the size from which a full heap stops a run without a budget. A smaller one is more likely a
 	// test in a program that uses the memory for something else.
 	heapBlameFrom = 100_000_000
+	// smallCheckpointBytes is the size up to which a checkpoint is kept even if the heap is full.
+	smallCheckpointBytes = 256 << 10
 	// unsentBytes is the share of the heap's limit for each message that waits inside a node. That allows 5.3 million by
 	// default, and leaves room to show the run. Release 1.6 could hold at most 4.8 million in a browser.
 	unsentBytes = 400
@@ -68,10 +71,11 @@ func (h *History) WhyFull() say.Text {
 	return ""
 }
 
-// freeMemory collects the garbage if the heap is at its limit, and drops the checkpoints if that isn't enough.
+// freeMemory collects the garbage if the heap is at its limit, and drops the large checkpoints if that isn't enough. The
+// small ones save memory: without them, a replay would copy every entry again, while the events' notes hold the first copies.
 func (h *History) freeMemory() {
 	if h.Size() >= heapCheckFrom && h.heap.Check() {
-		clear(h.checkpoints)
+		maps.DeleteFunc(h.checkpoints, func(_ EventID, c checkpoint) bool { return c.cluster.CloneBytes() > smallCheckpointBytes })
 	}
 }
 

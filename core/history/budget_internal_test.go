@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/heap"
+	"glassraft/fsm"
 )
 
 func TestOnlyNewEventsUseUpTheBudget(t *testing.T) {
@@ -54,7 +55,7 @@ func TestBranchesAndLongLinesAddToTheSize(t *testing.T) {
 // ballast keeps the heap above the limits of the tests' guards.
 var ballast = make([]byte, 1<<20)
 
-func TestAFullHeapCostsTheCheckpointsAndThenStopsARun(t *testing.T) {
+func TestAFullHeapCostsTheLargeCheckpointsAndThenStopsARun(t *testing.T) {
 	t.Parallel()
 	for name, row := range map[string]struct {
 		budget, size int64
@@ -68,12 +69,14 @@ func TestAFullHeapCostsTheCheckpointsAndThenStopsARun(t *testing.T) {
 		tick := func() error { _, err := h.Do(core.Tick{Node: 1, Count: 1}); return err }
 		h.SetBudget(row.budget)
 		h.storeCheckpoint()
+		h.checkpoints[Start] = largeCheckpoint(t)
 		h.heap = heap.NewGuard(uint64(len(ballast)) / 2)
 		require.NoError(t, tick(), name)
-		require.NotEmpty(t, h.checkpoints, "a tiny run isn't what has filled the heap")
+		require.Len(t, h.checkpoints, 2, "a tiny run isn't what has filled the heap")
 		h.tree[h.Len()].size = row.size
 		require.NoError(t, tick(), name)
-		require.Empty(t, h.checkpoints, name)
+		require.Len(t, h.checkpoints, 1, name)
+		require.NotContains(t, h.checkpoints, Start, name)
 		if !row.stops {
 			require.NoError(t, tick(), name)
 			continue
@@ -81,6 +84,17 @@ func TestAFullHeapCostsTheCheckpointsAndThenStopsARun(t *testing.T) {
 		require.ErrorIs(t, tick(), ErrFull, name)
 		require.ErrorContains(t, tick(), "the program uses more than 0 MiB of memory (GOMEMLIMIT", name)
 	}
+}
+
+func largeCheckpoint(t *testing.T) checkpoint {
+	machine := fsm.NewAppender()
+	_, err := machine.Apply(1, make([]byte, smallCheckpointBytes+1))
+	require.NoError(t, err)
+	h, err := NewOf(core.Defaults(), func() fsm.StateMachine { return machine }, nil)
+	require.NoError(t, err)
+	_, err = h.Do(core.AddNodes{Count: 1})
+	require.NoError(t, err)
+	return checkpoint{cluster: h.cluster}
 }
 
 func TestTooManyUnsentMessagesStopOnlyTheirBranch(t *testing.T) {
