@@ -74,13 +74,14 @@ func drawMean(b *ui.Builder, parent, key string, row compare.Row, side int, name
 // drawRepeatList draws a drop-down list of a side's repeats, worst first. It reaches the dots by keyboard and on a phone.
 func drawRepeatList(b *ui.Builder, parent, key string, row compare.Row, side int, names [2]say.Text, opened compare.Moment) {
 	points := slices.SortedStableFunc(slices.Values(row.Points[side]), func(p, q compare.Point) int { return cmp.Compare(q.Amount, p.Amount) })
-	chosen := ""
+	ownRun := whatif.Arg(compare.Moment{})
+	chosen := ownRun
 	if i := slices.IndexFunc(points, func(p compare.Point) bool { return isOpen(p, opened) }); i >= 0 {
 		chosen = whatif.Arg(points[i].Moment)
 	}
 	b.Control(parent, key, "select", chosen, "data-change", string(action.ShowMoment), "data-testid", key,
 		"aria-label", say.Fill("{figure} {side}: open a repeat", row.Name, names[side]))
-	b.Text(key, key+".none", "option", say.Fill("worst {value}", row.Format(row.Worst[side].Value)), "value", "")
+	b.Text(key, key+".none", "option", say.Fill("worst {value}", row.Format(row.Worst[side].Value)), "value", ownRun)
 	for _, p := range points {
 		b.Text(key, key+"."+strconv.Itoa(p.Moment.Repeat), "option", describePoint(row, p), "value", whatif.Arg(p.Moment))
 	}
