@@ -38,10 +38,10 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v7
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: Install the font that the layout tests are measured with
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-dejavu-core fonts-inter
       - run: make ${{ matrix.targets }}
@@ -62,5 +62,5 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v7
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - run: make install-browsers test-journeys

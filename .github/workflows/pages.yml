@@ -24,7 +24,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v7
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - run: make test
       # GitHub Pages doesn't serve the .br files, so a higher brotli quality would gain nothing.
       - run: make build

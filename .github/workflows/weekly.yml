@@ -39,10 +39,10 @@ jobs:
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-go@v7
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: make ${{ matrix.targets }}
 
   newest-go:

@@ -50,7 +50,7 @@ func (c *Challenge) finishQuiz() error {
 
 // quizGoals returns the goal of a quiz. It has no condition, because playQuiz decides it.
 func (c *Challenge) quizGoals() Goals {
-	return Goals{{Reach: script.Reach{Text: say.Count(c.Quiz.Rounds, "Get {right} of {n} message right", "Get {right} of {n} messages right", c.Quiz.Right)}}}
+	return Goals{{Text: say.Count(c.Quiz.Rounds, "Get {right} of {n} message right", "Get {right} of {n} messages right", c.Quiz.Right)}}
 }
 
 // quizMoves returns a move for every combination of answers. Before the first round, it returns just one seed move,

@@ -14,10 +14,10 @@ import (
 	"unicode/utf8"
 
 	"github.com/stretchr/testify/require"
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
 	"pgregory.net/rapid"
 
 	"glassraft/core/logs"
@@ -91,7 +91,7 @@ func requireVisible(t require.TestingT, text string) {
 // requireOnlyOurMarkup parses a report as GitHub's Markdown, and fails if it has other markup than its own.
 func requireOnlyOurMarkup(t require.TestingT, report string) {
 	source := []byte(report)
-	root := goldmark.New(goldmark.WithExtensions(extension.GFM, extension.Footnote)).Parser().Parse(text.NewReader(source))
+	root := parser.New(parser.WithExtensions(extension.NewGFMParser(), extension.NewFootnoteParser())).Parse(source)
 	kinds := map[ast.NodeKind]int{}
 	_ = ast.Walk(root, func(node ast.Node, entering bool) (ast.WalkStatus, error) {
 		if !entering {
@@ -99,20 +99,20 @@ func requireOnlyOurMarkup(t require.TestingT, report string) {
 		}
 		kinds[node.Kind()]++
 		switch n := node.(type) {
-		case *ast.Document, *ast.Paragraph, *ast.TextBlock, *ast.ListItem:
+		case *ast.Document, *ast.Paragraph, *ast.ListItem:
 		case *ast.CodeSpan:
 			return ast.WalkSkipChildren, nil
 		case *ast.Text:
-			require.False(t, strings.ContainsAny(string(n.Value(source)), "`<&@\\"), "%q in\n%s", n.Value(source), report)
+			require.False(t, strings.ContainsAny(n.Value.Str(source), "`<&@\\"), "%q in\n%s", n.Value.Str(source), report)
 		case *ast.List:
 			require.Equal(t, root, n.Parent(), report)
 			require.False(t, n.IsOrdered(), report)
 		case *ast.Heading:
-			require.NotContains(t, string(n.Lines().Value(source)), secret, report)
-		case *ast.Emphasis:
-			require.True(t, n.Level == 2 && n.Parent().ChildCount() == 1, "only titles are bold:\n%s", report)
+			require.NotContains(t, text.NewLines(n.Source()).Str(source), secret, report)
+		case *ast.Strong:
+			require.Equal(t, 1, n.Parent().ChildCount(), "only titles are bold:\n%s", report)
 		case *ast.AutoLink:
-			require.Regexp(t, makersPage, string(n.URL(source)), report)
+			require.Regexp(t, makersPage, n.Destination.Value(source), report)
 		default:
 			require.Fail(t, "markup from the logs: "+node.Kind().String(), report)
 		}

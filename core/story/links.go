@@ -74,7 +74,7 @@ func (w *actionWriter) tellLinksChanged() {
 	}
 	b, kind := &l.burst, w.event.Kind()
 	if b.count == 0 || b.kind != kind || kind == core.KindPartition || b.item != w.story.Len()-1 {
-		*b = linkBurst{fold: fold{item: -1}, kind: kind, first: changed[0]}
+		*b = linkBurst{item: -1, kind: kind, first: changed[0]}
 	}
 	b.count++
 	b.twoWay = b.count == 2 && changed[0] == core.LinkID{From: b.first.To, To: b.first.From}

@@ -28,7 +28,7 @@ type gradeFiles struct {
 }
 
 func gradeInput(settings table.Settings, challenges, results []string, classList, assigned, output string, warnings io.Writer) (grade.Input, error) {
-	g := &gradeFiles{Input: grade.Input{Settings: settings}, handedIn: map[string]bool{}, warnings: warnings}
+	g := &gradeFiles{Settings: settings, handedIn: map[string]bool{}, warnings: warnings}
 	if output != "" {
 		g.output = resolvePath(output)
 	}

@@ -103,7 +103,7 @@ func TestLicencesCoverTheProgramAndThePage(t *testing.T) {
 	c := compiler{root: root}
 	licences, err := c.licences(t.Context())
 	require.NoError(t, err)
-	for _, module := range []string{"Go", "go.etcd.io/raft/v3", "google.golang.org/protobuf", "github.com/yuin/goldmark", "honnef.co/go/js/dom/v2", "rsc.io/qr"} {
+	for _, module := range []string{"Go", "go.etcd.io/raft/v3", "google.golang.org/protobuf", "github.com/yuin/goldmark/v2", "honnef.co/go/js/dom/v2", "rsc.io/qr"} {
 		heading := regexp.MustCompile(`(?m)^==== ` + module + `( v\S+)?: LICENSE`)
 		require.Len(t, heading.FindAll(licences, -1), 1, module)
 	}

@@ -11,9 +11,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	render "github.com/yuin/goldmark/v2/renderer/html"
 
 	"glassraft/tools/site/internal/dist"
 	"glassraft/tools/site/internal/textedit"
@@ -82,9 +82,10 @@ func readDocPage(root string, listed dist.DocPage) (docPage, error) {
 	if err != nil {
 		return docPage{}, err
 	}
+	text = htmlComment.ReplaceAll(text, nil)
+	tree := parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID(), parser.WithAttribute()).Parse(text)
 	var converted bytes.Buffer
-	markdown := goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID(), parser.WithHeadingAttribute()))
-	if err := markdown.Convert(htmlComment.ReplaceAll(text, nil), &converted); err != nil {
+	if err := render.New(render.WithExtensions(extension.NewTableHTMLRenderer())).Render(&converted, text, tree); err != nil {
 		return docPage{}, err
 	}
 	p := docPage{DocPage: listed}

@@ -20,7 +20,7 @@ import (
 func TestExtractsTextsFromCode(t *testing.T) {
 	root := t.TempDir()
 	require.NoError(t, os.CopyFS(root, os.DirFS("testdata/module")))
-	require.NoError(t, os.WriteFile(filepath.Join(root, "go.mod"), []byte("module glassraft\ngo 1.26\n"), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(root, "go.mod"), []byte("module glassraft\ngo 1.27\n"), 0o600))
 	var all texts
 	faults := all.addCode(root)
 	var got []string

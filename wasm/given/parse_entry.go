@@ -106,7 +106,7 @@ func splitEntries(text span, known style) (entries []entry) {
 func parseEntry(text span, known style) entry {
 	const joiners = spaces + `:=@."'`
 	inner, bracket := text.unwrap()
-	e := entry{text: text, style: style{bracket: bracket}}
+	e := entry{text: text, bracket: bracket}
 	for _, rest := range inner.split(",|" + opening + closing) {
 		inCommand := false
 		for rest = rest.trim(joiners); rest.kinds != ""; rest = rest.trimLeft(joiners) {

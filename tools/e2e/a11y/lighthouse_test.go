@@ -14,7 +14,7 @@ import (
 )
 
 // lighthouse is the npm package. It is not in web/package.json, because its 113 packages are needed only here.
-const lighthouse = "lighthouse@13.5.0"
+const lighthouse = "lighthouse@13.9.1"
 
 // TestLighthouse requires the full score for accessibility and best practices.
 func TestLighthouse(t *testing.T) {

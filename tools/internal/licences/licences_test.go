@@ -15,7 +15,7 @@ import (
 func module(t *testing.T) string {
 	files := fstest.MapFS{}
 	for name, text := range map[string]string{
-		"go.mod": "module program\ngo 1.26\nrequire (\nexample.org/used v1.2.3\nexample.org/bare v1.0.0\n)\n" +
+		"go.mod": "module program\ngo 1.27\nrequire (\nexample.org/used v1.2.3\nexample.org/bare v1.0.0\n)\n" +
 			"replace example.org/used => ./used\nreplace example.org/bare => ./bare\n",
 		"LICENSE":             "our own licence",
 		"main.go":             "package main\nimport _ \"example.org/used/part\"\n",

@@ -48,10 +48,10 @@ func HasWords(template string) bool {
 func ParseWords(lesson, text string) (entries []po.Message) {
 	for _, m := range wordsEntry.FindAllStringSubmatch(text, -1) {
 		entries = append(entries, po.Message{
-			Comment:    po.Comment{ExtractedComment: m[1]},
-			MsgContext: lesson,
-			MsgId:      m[2],
-			MsgStr:     m[3],
+			ExtractedComment: m[1],
+			MsgContext:       lesson,
+			MsgId:            m[2],
+			MsgStr:           m[3],
 		})
 	}
 	return entries

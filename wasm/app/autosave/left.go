@@ -91,7 +91,7 @@ func (m *Model) onLeftRunStored(e Entry, problem Problem) {
 
 func (m *Model) startWaiting(e Entry, record Record) {
 	m.stopWaiting(m.successors[e.ID]) // Leaving a run can write it twice.
-	l := leftRun{Entry: Entry{ID: m.newID(), Value: e.Value}, summary: record.Summary(), isOwnRun: record.isOwnRun()}
+	l := leftRun{ID: m.newID(), Value: e.Value, summary: record.Summary(), isOwnRun: record.isOwnRun()}
 	l.summary.ID, l.summary.Bytes, l.summary.IsWaiting = l.ID, len(l.Value), true
 	m.left, m.warnedOfLeft = append(m.left, l), false
 	m.setSuccessor(e.ID, l.ID)

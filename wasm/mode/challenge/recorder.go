@@ -39,7 +39,7 @@ type recordedEvent struct {
 
 // newRecorder returns a recorder that starts at the current position of h.
 func newRecorder(h *history.History, actor history.Actor) *recorder {
-	return &recorder{Acting: history.Acting{History: h, Actor: actor}, first: h.Cluster().Events(), frame: view.Capture(h.Cluster())}
+	return &recorder{History: h, Actor: actor, first: h.Cluster().Events(), frame: view.Capture(h.Cluster())}
 }
 
 // Do implements challenge.Run.
