@@ -17,6 +17,9 @@ func (m *Model) SaveAsFile() {
 	record.Run = script.SaveOnBranch(m.session.Run())
 	m.window.Send(record.file())
 	m.inFile = m.State()
+	if m.problem == ProblemFull {
+		m.endWarning()
+	}
 }
 
 // FileName returns a name for a file that is made from the current run. suffix includes the dot.

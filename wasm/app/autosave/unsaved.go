@@ -24,10 +24,10 @@ func (m *Model) WarnOfLostProgress() {
 	}
 }
 
-// WarnIfUnsaved warns if the run is work and cannot be saved: once for each run that doesn't fit, and only once in all
-// if the browser denies storage.
+// WarnIfUnsaved warns if the run is work and cannot be saved: once for each run that doesn't fit, and again when it
+// has changed since it was saved as a file. If the browser denies storage, it warns only once in all.
 func (m *Model) WarnIfUnsaved() {
-	if m.warning != "" || !m.isUnsaved() {
+	if m.warning != "" || !m.isUnsaved() || m.inFile == m.State() {
 		return
 	}
 	buttons := []notice.Button{notice.NewButton("Save as a file", action.SaveRun, "")}
@@ -37,6 +37,15 @@ func (m *Model) WarnIfUnsaved() {
 		buttons = append(buttons, notice.NewButton("Saved runs", action.ListSavedRuns, ""))
 	}
 	m.notices.Warn(m.warning, buttons...)
+}
+
+// endWarning withdraws the warning about the current run, because the run is safe for now.
+func (m *Model) endWarning() {
+	if m.warning != "" && m.notices.Warning.Text == m.warning {
+		m.notices.Warning = notice.Notice{}
+		m.warnedOfLeft = false // This warning may have replaced theirs.
+	}
+	m.warning = ""
 }
 
 // Shortage describes a full storage. It doesn't end while Saved runs is open, so that the rows there don't shift.

@@ -46,6 +46,18 @@ func TestClosingAsksUntilRefusedWorkIsSafe(t *testing.T) {
 	require.False(t, x.ClosingLosesWork())
 }
 
+func TestWorkThatTheFileLacksGetsANewWarning(t *testing.T) {
+	t.Parallel()
+	x, _ := withRuns(t, 1)
+	x.Browser.Room = x.Browser.Used()
+	x.Work(3)
+	require.Contains(t, x.Notices.Warning.Text, "This run isn’t saved")
+	x.Act(action.SaveRun)
+	require.Zero(t, x.Notices.Warning, "the user has followed its advice")
+	x.Work(3)
+	require.Contains(t, x.Notices.Warning.Text, "This run isn’t saved")
+}
+
 func TestALeftRunIsStoredOnceThereIsRoom(t *testing.T) {
 	t.Parallel()
 	x, own := withRuns(t, 2)
