@@ -240,9 +240,10 @@ func (f *goFile) literal(literal *ast.CompositeLit) {
 		values = append(values, value)
 		switch t := t.(type) {
 		case *types.Struct:
-			fields = append(fields, t.Field(i))
-			if key != nil {
-				fields[i] = f.Uses[key.(*ast.Ident)].(*types.Var)
+			if key != nil { // It may name a field of an embedded struct.
+				fields = append(fields, f.Uses[key.(*ast.Ident)].(*types.Var))
+			} else {
+				fields = append(fields, t.Field(i))
 			}
 			f.use(value, fields[i].Type())
 		case *types.Map:

@@ -27,7 +27,7 @@ func TestExtractsTextsFromCode(t *testing.T) {
 	for _, text := range all.list {
 		got = append(got, text.MsgId+text.MsgIdPlural)
 	}
-	require.Equal(t, "field|element|label|{n} node{n} nodes|{a} {b}|yes|no", strings.Join(got, "|"))
+	require.Equal(t, "field|element|label|{n} node{n} nodes|{a} {b}|yes|no|left|right", strings.Join(got, "|"))
 	require.Equal(t, "Translators: a note.\nwasm/a.go: table", all.byFile()[page][0].ExtractedComment)
 	require.EqualError(t, faults, "wasm/a.go:15: \"{a} {b}\" has 2 names and gets 1 values\nwasm/a.go:16: the template s is neither a constant nor a say.Text")
 }

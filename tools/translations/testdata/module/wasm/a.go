@@ -16,3 +16,7 @@ func draw(s string) say.Text {
 	say.Fill(s)
 	return either(true, "yes", ("no"))
 }
+
+type sides struct{ left, right say.Text }
+
+var embedding = struct{ sides }{left: "left", right: "right"}
