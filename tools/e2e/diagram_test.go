@@ -71,6 +71,9 @@ func TestWhatIfAnAppendRequestIsLost(t *testing.T) {
 		require.NotEqual(t, before, p.traceHash())
 		require.EqualValues(t, 2, p.frame().Nodes[2].Applied)
 		press("banner-branch")
+		require.Less(t, p.frame().Event, p.frame().Total, "the first run opens at the fork")
+		p.blur()
+		p.key(kb.End)
 		require.Equal(t, before, p.traceHash())
 	}
 }

@@ -309,7 +309,7 @@ func TestKeyboardAlone(t *testing.T) {
 		{kb.Enter, "bar-menu"},
 		{kb.Escape, "menu.bar"},
 		{kb.Enter, "bar-menu"},
-		{kb.Home + kb.ArrowDown + kb.ArrowDown + kb.ArrowDown, "menu.bar.cut"},
+		{kb.Home + kb.ArrowDown + kb.ArrowDown, "menu.bar.cut"},
 	} {
 		p.keys(step[0])
 		p.waitForFrames(0)

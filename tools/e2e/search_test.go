@@ -46,6 +46,6 @@ func TestFindOnThePage(t *testing.T) {
 	require.Contains(t, p.waitForSearch(), "The same happens here after only")
 	require.Less(t, p.frame().Event, event)
 	p.callText("do", "expect leaders = 2")
-	p.press("banner-branch")
+	p.press("banner-return-to")
 	require.False(t, p.exists("banner"))
 }

@@ -91,7 +91,7 @@ func TestTimelineMarksLeadToEvents(t *testing.T) {
 		require.Equal(t, done, p.frame().Event)
 		p.click(testID("strip.stop") + ":last-child")
 		require.Equal(t, "heal", p.lastLine())
-		require.Equal(t, []string{"The network was healed"}, p.texts(".story .pointed .text"))
+		require.Equal(t, []string{"You healed the network"}, p.texts(".story .pointed .text"))
 
 		// A drag may begin on a stop.
 		healed, strip := p.frame().Event, p.box(testID("strip"))

@@ -56,7 +56,8 @@ func describePicture(m *app.Model) string {
 		case strings.HasPrefix(e.Key, "band."):
 			lines = append(lines, "band: "+label)
 		case strings.HasPrefix(e.Key, "cause."), strings.HasPrefix(e.Key, "log.progress."):
-			lines = append(lines, label)
+			name, _, _ := strings.Cut(label, ", says “") // A pill has fewer words where it has less room.
+			lines = append(lines, name)
 		}
 	}
 	return strings.Join(lines, "\n")
