@@ -155,14 +155,14 @@ func TestTheClientAppearsOnlyToAskAndToBeAnswered(t *testing.T) {
 		said = append(said, attribute(m, "caller", "aria-label"))
 		pagetest.Press(t, m, action.Next)
 	}
-	require.Equal(t, []string{"the client asks S1: x=5", "", "", "S1 answers the client: ok", ""}, said)
+	require.Equal(t, []string{"client: x=5, a request to S1", "", "", "client: ok, the reply from S1", ""}, said)
 }
 
 func TestTheClientFindsRoomAtEveryNode(t *testing.T) {
 	t.Parallel()
 	for _, node := range []string{"1", "2", "3", "4", "5"} {
 		m := pageAfter(t, desktop, "partition 1,2\nread "+node+" x")
-		require.Equal(t, "the client asks S"+node+": read x", attribute(m, "caller", "aria-label"))
+		require.Equal(t, "client: read x, a request to S"+node, attribute(m, "caller", "aria-label"))
 	}
 }
 
