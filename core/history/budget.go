@@ -30,8 +30,9 @@ const (
 // The size leaves out some memory, such as that of unsent messages, and stored runs rely on how it is counted. So a
 // history also watches the heap.
 const (
-	// heapCheckFrom is the size below which a history can't have taken much memory, whatever its events.
-	heapCheckFrom = 1_000_000
+	// Below this size and this number of events, a history can't have taken much memory. Some events have no size.
+	heapCheckFrom       = 1_000_000
+	heapCheckFromEvents = 10_000
 	// heapBlameFrom is the size from which a full heap stops a run without a budget. A smaller one is more likely a
 	// test in a program that uses the memory for something else.
 	heapBlameFrom = 100_000_000
@@ -74,7 +75,7 @@ func (h *History) WhyFull() say.Text {
 // freeMemory collects the garbage if the heap is at its limit, and drops the large checkpoints if that isn't enough. The
 // small ones save memory: without them, a replay would copy every entry again, while the events' notes hold the first copies.
 func (h *History) freeMemory() {
-	if h.Size() >= heapCheckFrom && h.heap.Check() {
+	if (h.Size() >= heapCheckFrom || h.Len() >= heapCheckFromEvents) && h.heap.Check() {
 		maps.DeleteFunc(h.checkpoints, func(_ EventID, c checkpoint) bool { return c.cluster.CloneBytes() > smallCheckpointBytes })
 	}
 }

@@ -86,6 +86,20 @@ func TestAFullHeapCostsTheLargeCheckpointsAndThenStopsARun(t *testing.T) {
 	}
 }
 
+// An event without effects adds nothing to the size, but it takes memory, and may leave a message inside its node.
+func TestAFullHeapStopsARunWhoseEventsHaveNoSize(t *testing.T) {
+	t.Parallel()
+	h := applying(t)
+	h.SetBudget(Budget)
+	h.heap = heap.NewGuard(uint64(len(ballast)) / 2)
+	var err error
+	for err == nil && h.Len() < 20_000 {
+		_, err = h.Do(core.ForgetLeader{Node: 1})
+	}
+	require.ErrorIs(t, err, ErrFull)
+	require.Less(t, h.Size(), int64(heapCheckFrom))
+}
+
 func largeCheckpoint(t *testing.T) checkpoint {
 	machine := fsm.NewAppender()
 	_, err := machine.Apply(1, make([]byte, smallCheckpointBytes+1))
