@@ -1,6 +1,7 @@
 package narration_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -27,4 +28,16 @@ func TestALongStopNeedsNoFrameForEachChange(t *testing.T) {
 		require.Contains(t, told.Sentence, "starts term 5000")
 	})
 	require.Less(t, allocations, 10.0*campaigns)
+}
+
+// S2 is the only running node with S1's last entry, so 23 followers refuse its first append request at the same time.
+func TestAStopTellsTheRetryForEveryFollower(t *testing.T) {
+	t.Parallel()
+	l := newLecture(t, 25, func(c *core.Config) { c.Link.LatencyMax = c.Link.LatencyMin })
+	l.play("campaign 1; go; partition 1,2; propose 1 set x 1; 2; crash 1; heal; campaign 2")
+	for l.Cards.Description().Stop.MainChange.Kind != stop.StepsBack {
+		require.True(t, l.next())
+	}
+	told := l.Cards.Description()
+	require.Equal(t, 23, strings.Count(told.Headline+strings.Join(told.Others, ""), "S2 retries"), l.describe())
 }
