@@ -93,10 +93,11 @@ func TestAFullHeapStopsARunWhoseEventsHaveNoSize(t *testing.T) {
 	h.SetBudget(Budget)
 	h.heap = heap.NewGuard(uint64(len(ballast)) / 2)
 	var err error
-	for err == nil && h.Len() < 20_000 {
+	for err == nil && h.Len() < 2*heapCheckFromEvents {
 		_, err = h.Do(core.ForgetLeader{Node: 1})
 	}
 	require.ErrorIs(t, err, ErrFull)
+	require.ErrorContains(t, err, "MiB of memory")
 	require.Less(t, h.Size(), int64(heapCheckFrom))
 }
 

@@ -133,6 +133,26 @@ func TestAccessorOfALeader(t *testing.T) {
 	require.EqualValues(t, 3, n.fields.Transferee())
 }
 
+func TestKeepsReadLooksAtTheNewestReadFirst(t *testing.T) {
+	t.Parallel()
+	hasCommitted := newLeader(t)
+	hasCommitted.processReady()
+	hasCommitted.receive(raftpb.MsgAppResp, 1)
+	for name, n := range map[string]node{"waiting for the first commit": newLeader(t), "waiting for a majority": hasCommitted} {
+		for _, key := range []string{"x", "y", "z"} {
+			n.ReadIndex([]byte(key))
+		}
+		var seen []string
+		require.True(t, n.fields.KeepsRead(func(m *raftpb.Message) bool {
+			key := string(m.GetEntries()[0].GetData())
+			seen = append(seen, key)
+			return key == "y"
+		}), name)
+		require.Equal(t, []string{"z", "y"}, seen, name)
+		require.False(t, n.fields.KeepsRead(func(*raftpb.Message) bool { return false }), name)
+	}
+}
+
 func TestAccessorSeesAnUnwrittenSnapshot(t *testing.T) {
 	t.Parallel()
 	n := newFollower(t)
