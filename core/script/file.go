@@ -35,6 +35,7 @@ type File struct {
 	// Interaction reports whether the file is one of etcd/raft's interaction
 	// scripts.
 	Interaction bool
+	Meanings    Meanings // see ParseAs
 	Commands    []Command
 	Closing     string // the comment after the last command, in the form of Command.Comment
 

@@ -75,7 +75,7 @@ func requireLessonsPlayAsBefore(t *testing.T, release string, count int, extensi
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			text, want := frozen(t, release+"/lessons/"+name+".txt"), frozen(t, release+"/lessons/"+name+extension)
-			file, err := script.Parse(text)
+			file, err := script.ParseAs(script.Meanings16, text)
 			require.NoError(t, err)
 			result, err := script.Run(file)
 			require.NoError(t, err)
