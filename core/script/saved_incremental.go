@@ -88,7 +88,8 @@ func (s *Saver) flush() {
 // newCompressor returns a compressor that writes to memory. dictionary is the text that a reader has
 // already decompressed.
 func newCompressor(w io.Writer, dictionary []byte) *flate.Writer {
-	c, err := flate.NewWriterDict(w, flate.DefaultCompression, dictionary)
+	const level = 8 // Go's default level makes a run a fifth larger, and the browser's storage is small.
+	c, err := flate.NewWriterDict(w, level, dictionary)
 	mustWrite(err)
 	return c
 }
