@@ -38,9 +38,9 @@ const (
 	heapBlameFrom = 100_000_000
 	// smallCheckpointBytes is the size up to which a checkpoint is kept even if the heap is full.
 	smallCheckpointBytes = 256 << 10
-	// unsentBytes is the share of the heap's limit for each message that waits inside a node. That allows 5.3 million by
-	// default, and leaves room to show the run. Release 1.6 could hold at most 4.8 million in a browser.
-	unsentBytes = 400
+	// unsentBytes is the share of the heap's limit for each message that waits inside a node. That allows 107,374 by
+	// default. Far more would fit, but nobody makes such a run by hand, and a small file could then take minutes to play.
+	unsentBytes = 20_000
 )
 
 // ErrFull is returned, together with core.ErrLimit, if a history takes no new events.
@@ -65,17 +65,30 @@ func (h *History) WhyFull() say.Text {
 	case h.budget > 0 && h.Size() >= h.budget:
 		return "a larger one couldn’t be opened again"
 	case uint64(h.unsentMessages()) > unsentMax:
-		return say.Fill("its nodes hold more than {count} unsent messages", unsentMax)
-	case (h.budget > 0 || h.Size() >= heapBlameFrom) && h.heap.IsStillFull():
-		return say.Fill("the program uses more than {size} MiB of memory (GOMEMLIMIT can allow more)", h.heap.BytesMax()>>20)
+		return withMemoryHint(say.Fill("its nodes hold more than {count} unsent messages", unsentMax))
+	case (h.budget > 0 || h.Size() >= heapBlameFrom) && h.watchesHeap() && h.heap.IsStillFull():
+		return withMemoryHint(say.Fill("the program uses more than {size} MiB of memory", h.heap.BytesMax()>>20))
 	}
 	return ""
+}
+
+// withMemoryHint says how to lift a limit on memory. Only the web app is translated, and its users can't lift one.
+func withMemoryHint(why say.Text) say.Text {
+	if !heap.IsAdjustable {
+		return why
+	}
+	return why + " (GOMEMLIMIT=off lifts this limit)"
+}
+
+// watchesHeap reports whether the history is large enough to have a share in a full heap.
+func (h *History) watchesHeap() bool {
+	return h.Size() >= heapCheckFrom || h.Len() >= heapCheckFromEvents
 }
 
 // freeMemory collects the garbage if the heap is at its limit, and drops the large checkpoints if that isn't enough. The
 // small ones save memory: without them, a replay would copy every entry again, while the events' notes hold the first copies.
 func (h *History) freeMemory() {
-	if (h.Size() >= heapCheckFrom || h.Len() >= heapCheckFromEvents) && h.heap.Check() {
+	if h.watchesHeap() && h.heap.Check() {
 		maps.DeleteFunc(h.checkpoints, func(_ EventID, c checkpoint) bool { return c.cluster.CloneBytes() > smallCheckpointBytes })
 	}
 }

@@ -127,3 +127,32 @@ func TestTooManyUnsentMessagesStopOnlyTheirBranch(t *testing.T) {
 	_, err = h.Do(core.Crash{Node: 2})
 	require.NoError(t, err)
 }
+
+func TestARunStopsAtAboutAHundredThousandUnsentMessages(t *testing.T) {
+	t.Parallel()
+	h, err := New(core.Defaults(), nil)
+	require.NoError(t, err)
+	h.heap = heap.NewGuard(2 << 30) // the default, whatever GOMEMLIMIT says
+	_, err = h.Do(core.AddNodes{Count: 9, Voters: []core.NodeID{1, 2, 3, 4, 5, 6, 7, 8, 9}})
+	for err == nil && h.unsentMessages() < 110_000 {
+		_, err = h.Do(core.Campaign{Node: 2})
+	}
+	require.ErrorIs(t, err, ErrFull)
+	require.ErrorContains(t, err, "unsent messages (GOMEMLIMIT=off lifts this limit)")
+	require.Greater(t, h.unsentMessages(), 100_000)
+}
+
+func TestAllHistoriesShareOneGuard(t *testing.T) {
+	t.Parallel()
+	require.Same(t, applying(t).heap, applying(t).heap, "each new guard would force a collection in a large program")
+}
+
+func TestAHeapThatAnotherRunFoundFullDoesNotStopATinyRun(t *testing.T) {
+	t.Parallel()
+	h := applying(t)
+	h.SetBudget(Budget)
+	h.heap = heap.NewGuard(uint64(len(ballast)) / 2)
+	require.True(t, h.heap.Check())
+	_, err := h.Do(core.Tick{Node: 1, Count: 1})
+	require.NoError(t, err)
+}

@@ -8,6 +8,7 @@ import (
 	"runtime/debug"
 	"syscall/js"
 
+	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/wasm/internal/catalogue"
 	"glassraft/wasm/source/mirror"
@@ -15,6 +16,7 @@ import (
 
 // main answers the messages of web/src/source-client.js for as long as the worker lives. worker/source.js has started it.
 func main() {
+	history.LimitMemory() // A browser never gets memory back from the program.
 	// Showing an event replays it on copies of the cluster, which produces a lot of garbage.
 	debug.SetGCPercent(200)
 	say.Use(catalogue.Unpack(js.Global().Get("glassraftCatalogue").String()))

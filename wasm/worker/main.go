@@ -8,6 +8,7 @@ import (
 	"syscall/js"
 	"time"
 
+	"glassraft/core/history"
 	"glassraft/core/logs"
 	"glassraft/core/say"
 	"glassraft/wasm/grade"
@@ -18,6 +19,7 @@ import (
 // main runs the task that worker/task.js has stored in globalThis.glassraftTask as { kind, input }. It responds by
 // setting one of two properties on that object: content (a Uint8Array) or error (a string in the user's language).
 func main() {
+	history.LimitMemory() // A browser never gets memory back from the program.
 	texts := catalogue.Unpack(js.Global().Get("glassraftCatalogue").String())
 	say.Use(texts)
 	task := js.Global().Get("glassraftTask")

@@ -3,13 +3,18 @@ package heap
 import (
 	"math"
 	"os"
+	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
+	"sync"
 	"sync/atomic"
 )
 
 // defaultBytesMax fits a laptop, and is more than a million ordinary events need.
 const defaultBytesMax = 2 << 30
+
+// IsAdjustable is false in a browser, whose users can't set GOMEMLIMIT.
+const IsAdjustable = runtime.GOOS != "js"
 
 // isProcessLimited is true if the runtime's memory limit is this package's, and not the user's.
 var isProcessLimited atomic.Bool
@@ -34,15 +39,21 @@ func LimitProcess() {
 }
 
 // Guard keeps the heap below a limit for as long as collecting the garbage can do that. Go alone would let it grow to
-// a multiple of what is in use.
+// a multiple of what is in use. It is safe for concurrent use.
 type Guard struct {
-	bytesMax  uint64
+	bytesMax uint64
+
+	mu        sync.Mutex
 	collectAt uint64 // the size of the heap at which Check next collects the garbage
 	isFull    bool   // the last collection left less than a tenth of bytesMax free
 	sample    [1]metrics.Sample
 }
 
-// NewGuard returns a guard for a heap of up to bytesMax.
+// ProcessGuard returns the guard for BytesMax. There is only one, so that what it has learned about the heap spares
+// each new history a collection.
+var ProcessGuard = sync.OnceValue(func() *Guard { return NewGuard(BytesMax()) })
+
+// NewGuard returns a guard for a heap of up to bytesMax. Only tests need another one than ProcessGuard.
 func NewGuard(bytesMax uint64) *Guard {
 	g := &Guard{bytesMax: bytesMax, sample: [1]metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}}
 	g.plan(0)
@@ -54,10 +65,18 @@ func (g *Guard) BytesMax() uint64 { return g.bytesMax }
 
 // Check collects the garbage if the heap is near the limit, and reports whether that left too little room.
 // Otherwise it is cheap enough to call after every event.
-func (g *Guard) Check() (isFull bool) { return g.allocatedBytes() >= g.collectAt && g.collect() }
+func (g *Guard) Check() (isFull bool) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.allocatedBytes() >= g.collectAt && g.collect()
+}
 
 // IsStillFull reports whether Check has found too little room, and the program hasn't let go of enough since then.
-func (g *Guard) IsStillFull() bool { return g.isFull && g.collect() }
+func (g *Guard) IsStillFull() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.isFull && g.collect()
+}
 
 func (g *Guard) collect() (isFull bool) {
 	debug.FreeOSMemory() // A mere collection would leave gaps that the process still holds.
