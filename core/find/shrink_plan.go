@@ -92,7 +92,8 @@ func (s step) eventFor(c *core.Cluster) (core.Event, bool) {
 	id, found := s.message.resolve(c)
 	switch e := s.event.(type) {
 	case core.Deliver:
-		return core.Deliver{Msg: id, Now: e.Now}, found
+		e.Msg = id
+		return e, found
 	case core.Drop:
 		return core.Drop{Msg: id}, found
 	case core.Duplicate:

@@ -139,7 +139,7 @@ func simplerEvents(e core.Event) []core.Event {
 	case core.Restart:
 		return []core.Event{core.Restart{Node: e.Node}}
 	case core.Deliver:
-		return []core.Event{core.Deliver{Msg: e.Msg, Now: true}}
+		return []core.Event{core.Deliver{Msg: e.Msg, Now: true, Overflows: e.Overflows}}
 	case core.AddNodes:
 		plain := e
 		plain.Options = nil

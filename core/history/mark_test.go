@@ -233,7 +233,7 @@ func TestMarksAreWhatHappened(t *testing.T) {
 		}
 	}
 	require.True(t, bits.Has(history.RequestDone))
-	for _, reason := range []core.LossReason{core.LostDropped, core.LostReceiverDown, core.LostNoReceiver, core.LostLinkCut, core.LostOnLink} {
+	for _, reason := range []core.LossReason{core.LostDropped, core.LostReceiverDown, core.LostNoReceiver, core.LostLinkCut, core.LostOnLink, core.LostBacklogFull} {
 		require.Positive(t, lost[reason], "no message was lost: %v", reason)
 	}
 }

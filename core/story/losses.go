@@ -72,6 +72,8 @@ func lossText(fx core.MessageLost) say.Text {
 		return say.Fill("{node} doesn’t exist", fx.Message.To())
 	case core.LostLinkCut:
 		return "the link was cut"
+	case core.LostBacklogFull:
+		return say.Fill("too much work was waiting for {node}", fx.Message.To())
 	}
 	return "the network dropped it"
 }

@@ -150,6 +150,8 @@ func describeLoss(to core.NodeID, reason core.LossReason) (title, about say.Text
 		return "Lost: no such node", say.Fill("The message is lost because {node} doesn’t exist yet.", to)
 	case core.LostLinkCut:
 		return "Lost: link cut", say.Fill("The message is lost because the link to {node} was cut.", to)
+	case core.LostBacklogFull:
+		return "Lost: buffer full", say.Fill("The message is lost because too much work was waiting for {node}.", to)
 	}
 	return "Lost on the link", say.Fill("The link to {node} loses some of its messages, and this is one of them.", to)
 }
