@@ -89,7 +89,7 @@ func TestTheAuthorKeepsTheSpeakersNotes(t *testing.T) {
 		"a link of 1.5": pagetest.NewBrowser().Open(t, "", lessonLink(t, commented, 1), pagetest.WithoutMotion),
 	} {
 		x = x.Reload().Reload()
-		require.Contains(t, x.Lessons.Notes(nil).Notes, "private 2 private 7 private 8", name)
+		require.Contains(t, x.Lessons.Notes(nil).Notes, "private 2\nprivate 7\nprivate 8", name)
 		require.NotContains(t, x.Lessons.Notes(nil).Now, "private", name)
 		text, _, err := link.UnwrapLesson(x.Fragment)
 		require.NoError(t, err)
