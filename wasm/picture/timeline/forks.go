@@ -21,6 +21,7 @@ type Branch struct {
 	// either, it is the first event that does more than let time pass, or nil if there is none.
 	Event  core.Event
 	Mark   history.Mark    // the mark of Event
+	Time   core.Time       // the time of Event
 	Events int             // the number of events from the fork to the end of the branch
 	End    history.EventID // the last of them
 }
@@ -53,7 +54,7 @@ func (t *View) Forks() []Fork {
 					At:     t.Position(c.length),
 					Index:  c.length,
 					To:     child,
-					Branch: t.branch(child),
+					Branch: t.branch(child, t.run.End(child)),
 				})
 			}
 		}
@@ -62,9 +63,9 @@ func (t *View) Forks() []Fork {
 	return c.list
 }
 
-// branch describes the branch that begins with an event.
-func (t *View) branch(to history.EventID) Branch {
-	b := Branch{End: t.run.End(to)}
+// branch describes the part of a branch that begins with the event to, and ends with the event end.
+func (t *View) branch(to, end history.EventID) Branch {
+	b := Branch{End: end}
 	first, notable := history.Start, history.Start
 	for id, before := b.End, t.run.Parent(to); id != before; id = t.run.Parent(id) {
 		b.Events++
@@ -79,8 +80,21 @@ func (t *View) branch(to history.EventID) Branch {
 	if notable != history.Start {
 		first = notable
 	}
-	b.Event, b.Mark = t.run.Event(first), t.run.Mark(first)
+	b.Event, b.Mark, b.Time = t.run.Event(first), t.run.Mark(first), t.run.Time(first)
 	return b
+}
+
+// CurrentBranch describes how the current branch begins after a fork. It looks no further than the event with the given
+// index, and returns false if that isn't after the fork.
+func (t *View) CurrentBranch(f *Fork, index int) (Branch, bool) {
+	if index <= f.Index {
+		return Branch{}, false
+	}
+	events := t.line()[f.Index:index]
+	if i := slices.IndexFunc(events, func(id history.EventID) bool { return isNotable(t.run.Mark(id)) }); i >= 0 {
+		events = events[:i+1] // This runs in every animation frame, and the rest may be long.
+	}
+	return t.branch(events[0], events[len(events)-1]), true
 }
 
 // isNotable reports whether an event is more than the simulator's routine work.

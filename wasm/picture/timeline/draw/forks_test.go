@@ -49,21 +49,21 @@ func TestBranchesHaveNames(t *testing.T) {
 	}
 }
 
-// Presenting hides the strip, so a button tells how the other branch ends, and leads to it.
+// Presenting hides the strip, so a button tells how the other branch begins, and leads to it.
 func TestAPresentedRunLeadsToItsOtherBranch(t *testing.T) {
 	t.Parallel()
 	m := branching(t, aside{21, "crash 1"})
 	require.Empty(t, scenetest.TextsOf(scene.Draw(m), "other-run"))
 	require.NoError(t, m.Update(app.Act{ID: action.TogglePresenting}))
 	button, _ := scenetest.RequireTestID(t, m, "other-run")
-	require.Equal(t, "other run: S1 crashed", button.Text)
+	require.Equal(t, "other run: S1 crashes", button.Text)
 
 	require.NoError(t, m.Update(app.Act{ID: action.GoToBranch, Arg: scenetest.Attr(button, "data-arg")}))
 	require.Equal(t, 21, m.Session.Frame.Event, "the run is at the fork")
 	require.NoError(t, m.Seek(22))
 	require.False(t, m.Session.Frame.Nodes[0].Up)
 	own, _ := scenetest.RequireTestID(t, m, "this-run")
-	require.Equal(t, "same until 0 ms; this run: S1 crashed", own.Text)
+	require.Equal(t, "same until 0 ms; this run: S1 crashes", own.Text)
 }
 
 func TestAPresentedRunLeadsBackFromEveryQuestion(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/say"
+	"glassraft/core/say/english"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/picture/timeline"
@@ -25,8 +26,8 @@ func OtherRun(b *ui.Builder, m *app.Model) {
 		return
 	}
 	f := wayBack(forks, m.Session.History().Line())
-	name, branch := forkOutcome(m, f), strconv.Itoa(int(f.To))
-	own := describeCurrentBranch(m, f)
+	own, name := describeFork(m, f)
+	branch := strconv.Itoa(int(f.To))
 	b.AddGroup("runs", [3]string{own, name, branch}, func() {
 		runs := b.Add(ui.RootCluster, "runs", "span", "class", "other-run")
 		b.Text(runs, "runs.own", "span", own, "data-testid", "this-run")
@@ -45,14 +46,23 @@ func wayBack(forks []timeline.Fork, line []history.EventID) *timeline.Fork {
 	return new(slices.MaxFunc(forks, func(a, b timeline.Fork) int { return cmp.Or(a.Index-b.Index, cmp.Compare(b.To, a.To)) }))
 }
 
-// describeCurrentBranch describes the current branch's first story item after a fork. It returns "" until the run has
-// reached that item.
-func describeCurrentBranch(m *app.Model, f *timeline.Fork) say.Text {
-	s := m.Session.Story()
-	first := s.CountUpTo(f.Index)
-	if first >= s.CountUpTo(m.Session.Frame.Event) {
-		return ""
+// describeFork names the action with which the current branch begins, and that of the other branch. own is "" until the
+// run has passed the fork.
+func describeFork(m *app.Model, f *timeline.Fork) (own, other say.Text) {
+	current, hasBegun := m.Timeline.CurrentBranch(f, m.Session.Frame.Event)
+	if !hasBegun {
+		return "", forkName(f)
+	}
+	own, other = branchName(current), branchName(f.Branch)
+	if own == other && current.Event != nil {
+		own, other = detailedBranchName(current), detailedBranchName(f.Branch)
 	}
 	parted := m.Session.History().Time(m.Session.History().Parent(f.To))
-	return say.Fill("same until {time} ms; this run: {item}", int(parted/core.Millisecond), s.Story.Item(first).Text)
+	return say.Fill("same until {time} ms; this run: {item}", int(parted/core.Millisecond), own), say.Fill("other run: {name}", other)
+}
+
+// detailedBranchName returns the command and the time of branch.Event.
+func detailedBranchName(branch timeline.Branch) say.Text {
+	command := say.Verbatim(english.Clip(branch.Event.String(), branchNameLengthMax))
+	return say.Fill("{command} at {time} ms", command, int(branch.Time/core.Millisecond))
 }
