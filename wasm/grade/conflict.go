@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"glassraft/core/say"
 )
 
 // This file looks for signs that a match is wrong. For example, somebody who is not in the class list can have the same
@@ -114,9 +116,11 @@ func shapeOf(id string) string {
 }
 
 func describePartialMatch(whole string) doubt {
-	return newDoubt("It was matched only by a part of “{id}”.", quoted(whole))
+	return newWeakMatch("It was matched only by a part of “{id}”.", quoted(whole))
 }
 
 func describeUnlistedID(name, id string) doubt {
-	return newDoubt("It was matched only by the name “{name}”: the class list doesn't have {id}.", quoted(name), quoted(id))
+	d := newWeakMatch("It was matched only by the name “{name}”: the class list doesn't have {id}.", quoted(name), quoted(id))
+	d.rest = say.Fill("The class list doesn't have {id}.", quoted(id))
+	return d
 }

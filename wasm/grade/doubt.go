@@ -10,6 +10,9 @@ import (
 type doubt struct {
 	reason say.Text // the template of text, which is the same for all doubts of one kind
 	text   string
+
+	isWeakMatch bool   // text says that the match rests on a single weak clue
+	rest        string // for a weak match: what else text says, or ""
 }
 
 var noDoubt doubt
@@ -19,6 +22,13 @@ func newDoubt(template say.Text, values ...any) doubt {
 	return doubt{reason: template, text: say.Fill(template, values...)}
 }
 
+// newWeakMatch is like newDoubt, for a doubt which says that the match rests on a single weak clue.
+func newWeakMatch(template say.Text, values ...any) doubt {
+	d := newDoubt(template, values...)
+	d.isWeakMatch = true
+	return d
+}
+
 // addDoubt records a doubt, unless it is noDoubt or a duplicate.
 func (m *match) addDoubt(d doubt) {
 	if d != noDoubt && !slices.Contains(m.doubts, d) {
@@ -26,9 +36,16 @@ func (m *match) addDoubt(d doubt) {
 	}
 }
 
+// textsOf returns the sentences for the teacher. Several checks can find the same match weak, but only the first says so.
 func textsOf(doubts []doubt) (texts []string) {
-	for _, d := range doubts {
-		texts = append(texts, d.text)
+	first := slices.IndexFunc(doubts, func(d doubt) bool { return d.isWeakMatch })
+	for i, d := range doubts {
+		switch {
+		case !d.isWeakMatch || i == first:
+			texts = append(texts, d.text)
+		case d.rest != "":
+			texts = append(texts, d.rest)
+		}
 	}
 	return texts
 }

@@ -116,8 +116,8 @@ func (g *Gradebook) Summary() string {
 	summary := say.Fill("{students}: {missing} without a result, {doubtful} to check, {unmatched}",
 		say.Count(len(g.Students), "{n} student", "{n} students"), missing, doubtful,
 		say.Count(len(g.Unmatched), "{n} result matches nobody", "{n} results match nobody"))
-	if questions := len(g.Questions()); questions > 0 {
-		summary = say.Count(questions, "{summary}, {n} question for you", "{summary}, {n} questions for you", summary)
+	if waiting := g.countWaiting(); waiting > 0 {
+		summary = say.Count(waiting, "{summary}; in all, {n} result needs your decision", "{summary}; in all, {n} results need your decision", summary)
 	}
 	return withUnreadable(g.Unreadable, summary)
 }

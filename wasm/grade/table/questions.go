@@ -67,14 +67,18 @@ func (g *Gradebook) Batches() (batches [][]int) {
 	return slices.DeleteFunc(batches, func(batch []int) bool { return len(batch) < 2 })
 }
 
-// Reminder tells a teacher who saves the grades how many uploads are waiting. It returns "" if none are.
-func (g *Gradebook) Reminder() string {
-	count := 0
+func (g *Gradebook) countWaiting() (count int) {
 	for i := range g.Uploads {
 		if g.Uploads[i].IsWaiting() {
 			count++
 		}
 	}
+	return count
+}
+
+// Reminder tells a teacher who saves the grades how many uploads are waiting. It returns "" if none are.
+func (g *Gradebook) Reminder() string {
+	count := g.countWaiting()
 	if count == 0 {
 		return ""
 	}

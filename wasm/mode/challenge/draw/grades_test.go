@@ -348,6 +348,7 @@ func TestABatchOfQuestionsIsAcceptedTogether(t *testing.T) {
 	require.Equal(t, []string{"Ann", "Sam"}, texts("batch-student"))
 	require.Equal(t, []string{"Should b count for Li? An address."}, texts("gradebook-question"))
 	require.Equal(t, []string{"4 results still need your decision, so grades may be missing."}, texts("grades-waiting"))
+	require.Regexp(t, "; in all, 4 results need your decision$", texts("gradebook-status")[0])
 	require.Equal(t, scenetest.Attr(p.has("grades-waiting")[0], "id"), scenetest.Attr(p.has("grade-save-filled")[0], "aria-describedby"))
 
 	require.Len(t, p.click("grade-confirm-all-0"), 1, "the worker grades once")
