@@ -222,6 +222,9 @@ func (c *Challenge) Code() string { return c.definition.Code() }
 // HasComments reports whether the challenge's script has a comment.
 func (c *Challenge) HasComments() bool { return c.file.HasComments() }
 
+// HasStrayComments reports whether Text has something that looks like a comment; see script.StrayComment.
+func (c *Challenge) HasStrayComments() bool { return len(c.file.StrayComments()) > 0 }
+
 // Text returns the challenge as a script for players: without comments, solution, shortcuts or result.
 func (c *Challenge) Text() string {
 	f := script.File{Config: c.Config()}

@@ -4,5 +4,5 @@
 // The package only prepares the content. The browser copies or saves it, and wasm/worker generates QR codes and
 // exports.
 //
-// Read share.go (the dialog), then files.go.
+// Read share.go (the dialog), then files.go and comments.go.
 package share

@@ -14,6 +14,10 @@ import (
 func drawChallengeShareDialog(b *ui.Builder, m *app.Model) {
 	b.AddGroup("card", nil, func() {
 		drawChallengeShareHeader(b, m)
+		if question, isAsking := m.Share.Question(); isAsking {
+			sharedraw.Question(b, question, action.EditChallenge)
+			return
+		}
 		sharedraw.Links(b, m, !sharesResult(m))
 		code := say.Fill("The challenge’s code is {code}. The table of grades shows it too.", m.Challenges.Attempt().Challenge.Code())
 		b.Text("card", "share.challenge.code", "p", code, "class", "hint", "title", challengeCodeHelp, "data-testid", "share-challenge-code")
@@ -40,11 +44,13 @@ func sharesResult(m *app.Model) bool {
 
 // drawChallengeShareHeader draws the Share dialog's title, and the player's result if that comes first.
 func drawChallengeShareHeader(b *ui.Builder, m *app.Model) {
-	switch {
+	switch _, isAsking := m.Share.Question(); {
 	case sharesResult(m):
 		b.DialogHeader("Hand in your result", "")
 		drawOwnResult(b, "card", "card.result", m)
 		b.Text("card", "card.challenge", "h3", "Or share the challenge, without your moves", "class", "instead")
+	case isAsking:
+		b.DialogHeader(sharedraw.QuestionTitle, "")
 	case m.Dialogs.Current.Values[share.ValueChallenge] == "":
 		b.DialogHeader("Too long for a link", "Send this as a file. People can drop it on this page to open it.")
 	case m.Challenges.Mode().Result != nil:
