@@ -18,7 +18,7 @@ var buildSubcommand = cli.Subcommand{
 		{Command: "build -single glassraft.html", Description: "write one file that opens without a server"},
 		{Command: "build -single demo.html -open first-election", Description: "write such a file that opens a lesson"},
 	},
-	FlagGroups: []cli.FlagGroup{{Names: []string{"o", "single", "open"}}},
+	FlagGroups: []cli.FlagGroup{{Names: []string{"o", "single", "open", "share-anyway"}}},
 	Prepare:    prepareBuild,
 }
 
@@ -28,6 +28,7 @@ func prepareBuild(flags *flag.FlagSet) cli.RunFunc {
 		fmt.Sprintf("brotli `quality`, 0 to %d; %d takes minutes and makes the files a tenth smaller", site.BrotliMax, site.BrotliMax))
 	single := flags.String("single", "", "instead of a folder, write the whole web app as one HTML `file` that opens without a server")
 	open := flags.String("open", "", "with -single, the `file` of a lesson, a challenge or a run that the page opens")
+	shareAnyway := flags.Bool("share-anyway", false, "with -open, accept text that looks like a comment, although students will see it")
 	return func(ctx context.Context, _ []string, stdout, _ io.Writer) error {
 		if *quality < 0 || *quality > site.BrotliMax {
 			return cli.UsageError("-brotli %d: want 0 to %d", *quality, site.BrotliMax)
@@ -38,8 +39,11 @@ func prepareBuild(flags *flag.FlagSet) cli.RunFunc {
 		if *open != "" && *single == "" {
 			return cli.UsageError("-open needs -single, as in: -single demo.html -open %s", *open)
 		}
+		if *shareAnyway && *open == "" {
+			return cli.UsageError("-share-anyway needs -open")
+		}
 		if *single != "" {
-			opened, err := readOpened(ctx, *open)
+			opened, err := readOpened(ctx, *open, *shareAnyway)
 			if err != nil {
 				return err
 			}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -17,8 +18,9 @@ import (
 	"glassraft/wasm/mode/lesson/player"
 )
 
-// readOpened reads the file for build -open, and returns an error unless it plays. name may be "".
-func readOpened(ctx context.Context, name string) (site.Opened, error) {
+// readOpened reads the file for build -open, and returns an error unless it plays. name may be "". Unless
+// shareAnyway is set, a script.StrayComment is also an error.
+func readOpened(ctx context.Context, name string, shareAnyway bool) (site.Opened, error) {
 	if name == "" {
 		return site.Opened{}, nil
 	}
@@ -28,7 +30,7 @@ func readOpened(ctx context.Context, name string) (site.Opened, error) {
 	}
 	opened := site.Opened{Name: filepath.Base(name)}
 	err = cli.RunInterruptibly(ctx, name, func() (err error) {
-		if opened.Content, err = playForOthers(ctx, text); err != nil {
+		if opened.Content, err = playForOthers(ctx, text, shareAnyway); err != nil {
 			return scriptfile.ErrorIn(name, err)
 		}
 		return nil
@@ -40,7 +42,7 @@ func readOpened(ctx context.Context, name string) (site.Opened, error) {
 }
 
 // playForOthers plays a script or a saved run, and returns it without comments and a challenge's solution.
-func playForOthers(ctx context.Context, text string) (string, error) {
+func playForOthers(ctx context.Context, text string, shareAnyway bool) (string, error) {
 	if script.IsSaved([]byte(text)) {
 		_, err := script.Load([]byte(text), nil)
 		return text, err
@@ -48,6 +50,10 @@ func playForOthers(ctx context.Context, text string) (string, error) {
 	f, err := script.Parse(text)
 	if err != nil {
 		return "", err
+	}
+	if strays := f.StrayComments(); len(strays) > 0 && !shareAnyway {
+		return "", script.LineError{Line: strays[0].Line, Err: fmt.Errorf("%q seems to have a comment, but students would see all of it; "+
+			"put a comment on a line of its own, with a space after the #, or add -share-anyway", strays[0].Text)}
 	}
 	if challenge.Is(f) {
 		c, err := challenge.Of(f)

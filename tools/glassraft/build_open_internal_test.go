@@ -60,11 +60,11 @@ func TestBuildRefusesToOpenAFileThatDoesNotPlay(t *testing.T) {
 func TestBuildOpensWhatALinkWouldContain(t *testing.T) {
 	t.Parallel()
 	for _, text := range []string{elected, elected + "say S1 leads.\ncrash 1\nsay It is down.\n", savedElection(t)} {
-		opened, err := readOpened(t.Context(), fileWith(t, text))
+		opened, err := readOpened(t.Context(), fileWith(t, text), false)
 		require.NoError(t, err)
 		require.Equal(t, []string{"mine.txt", text}, []string{opened.Name, opened.Content})
 	}
-	opened, err := readOpened(t.Context(), fileWith(t, ownChallenge+"# Too easy?\nsolution\n  crash 2\n"))
+	opened, err := readOpened(t.Context(), fileWith(t, ownChallenge+"# Too easy?\nsolution\n  crash 2\n"), false)
 	require.NoError(t, err)
 	require.Contains(t, opened.Content, "challenge Crash S2.")
 	require.NotRegexp(t, "solution|easy", opened.Content)
@@ -79,7 +79,7 @@ func TestBuildOmitsTheCommentsOfEveryScript(t *testing.T) {
 		"a script of etcd/raft": {"# secret\nlog-level none\n----\nok\n\n# secret\n", "log-level none\n----\nok\n\n"},
 		"a result":              {ownChallenge + "# secret\nsolution\n  crash 2 how=secret\n" + result + "  # secret\n", result},
 	} {
-		opened, err := readOpened(t.Context(), fileWith(t, row.text))
+		opened, err := readOpened(t.Context(), fileWith(t, row.text), false)
 		require.NoError(t, err, name)
 		require.NotContains(t, opened.Content, "secret", name)
 		require.True(t, strings.HasSuffix(opened.Content, row.want), "%s: %s", name, opened.Content)
