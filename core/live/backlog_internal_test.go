@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 
 	"glassraft/core"
 	"glassraft/fsm"
@@ -99,12 +100,20 @@ func TestDeferredMessagesAreLimitedInBytes(t *testing.T) {
 		behind.mu.lock()
 		behind.loop.Load().pace(1000) // It accepts nothing for two seconds.
 		behind.mu.unlock()
+		l.mu.lock()
+		template := &raftpb.Message{
+			Type: raftpb.MsgApp.Enum(), From: new(uint64(l.config.ID)), To: new(uint64(behind.config.ID)),
+			Vote: new(uint64(l.identity)), Responses: l.roster.encoded,
+		}
+		l.mu.unlock()
 		for range 30 {
-			require.True(t, behind.receive(&raftpb.Message{Type: raftpb.MsgApp.Enum(), To: new(uint64(behind.config.ID))}))
+			require.True(t, behind.receive(template))
 		}
 		entries := []*raftpb.Entry{{Data: make([]byte, 1<<20)}}
 		for index := range uint64(30) {
-			require.True(t, behind.receive(&raftpb.Message{Type: raftpb.MsgApp.Enum(), To: new(uint64(behind.config.ID)), Index: &index, Entries: entries}))
+			m := proto.CloneOf(template)
+			m.Index, m.Entries = &index, entries
+			require.True(t, behind.receive(m))
 		}
 		time.Sleep(100 * ms)
 		require.NoError(t, behind.mu.lockUntil(t.Context()))

@@ -52,11 +52,24 @@
 // # Replacing a member
 //
 // Remove the old member, and start a node with a new ID and no Peers. Add it with AddLearner, wait until a View
-// succeeds on it, and promote it with AddVoter. Never reuse an ID: a voter that has forgotten its log can lose
-// acknowledged writes. You must also replace a member that has received a damaged snapshot, because it can't restart.
+// succeeds on it, and promote it with AddVoter. You must also replace a member that has received a damaged snapshot,
+// because it can't restart.
 //
 // Keep a removed node running until Members shows the change on all the other nodes. Nodes that haven't applied the
 // change still count it as a voter, and may need its vote to elect a leader.
+//
+// # Reusing an ID
+//
+// If a new process starts under an old ID, as it does when a supervisor restarts it, it has forgotten its log and its
+// vote. The other nodes ignore it, and it stops with an error when one of them reaches it. Replace that member. Once
+// Leader has returned a leader on every initial member, no acknowledged write is lost this way.
+//
+// There is one exception. If a majority of the initial members start again and hear from no other node, they form a
+// new, empty cluster. A sole initial member does so immediately. The writes that they accept are lost when the old
+// cluster reaches them. So give Peers to a process only the first time that it starts, if you can.
+//
+// A member that starts after the first election doesn't vote until a leader has reached it. Until then, it doesn't
+// count towards the majority. This doesn't apply on a [Network], which refuses a reused ID in Start.
 //
 // # Limits
 //
@@ -73,6 +86,7 @@
 //     a session, it holds 1,000 copies.
 //   - With its snapshot and log, a node may need ten times as much memory as the state itself. If the state shrinks,
 //     that memory is freed only when further writes trigger new snapshots.
+//   - Each message lists every node that the cluster has ever had, with about 20 bytes for each.
 //   - A [Network] holds a reference to every node started on it, even after the node is removed and stopped.
 //   - Nodes trust each other's messages. They can't tell two clusters apart if those started with the same Peers.
 //
@@ -83,6 +97,7 @@ package live
 //
 //   - The loop is the goroutine that drives the core.Node. Each iteration holds Node.mu and handles the waiting inputs.
 //   - A call is a write, a membership change or a leadership transfer that a caller has submitted to the loop.
+//   - An incarnation is one process under a node's ID, and the roster lists those that a node knows (roster.go).
 //   - A read round is one ReadIndex request that several reads share (reads.go).
 //   - A node's backlog is the committed entries that it hasn't applied yet. A follower with a backlog delays incoming
 //     appends, to slow the leader down (pacing.go).

@@ -29,15 +29,20 @@ func identityOf(peers []core.NodeID) identity {
 	return identity(max(hash.Sum64(), 1))
 }
 
-// admit reports whether a message may be passed to raft, and logs a warning if it comes from another cluster. A node
-// that has no identity yet adopts that of the message.
+// admit reports whether a message may be passed to raft, and logs a warning if it is incomplete or comes from another
+// cluster. A node that has no identity yet adopts that of the message.
 func (l *loop) admit(m *raftpb.Message) bool {
-	theirs := identity(m.GetVote())
-	l.identity = cmp.Or(l.identity, theirs)
-	if theirs == 0 || theirs == l.identity { // Release 1.6 and earlier send no identity.
-		return true
+	theirs, from := identity(m.GetVote()), core.NodeID(m.GetFrom())
+	if theirs == 0 || len(m.GetResponses()) == 0 {
+		const message = "dropped an incomplete message: its Transport lost the field Vote or Responses, or its sender runs release 1.7 or earlier"
+		l.warn(warning{slog.LevelWarn, message, from})
+		return false
 	}
-	const message = "dropped a message from another cluster: initial members need the same Config.Peers, and a node that joins needs none"
-	l.warn(warning{slog.LevelWarn, message, core.NodeID(m.GetFrom())})
-	return false
+	l.identity = cmp.Or(l.identity, theirs)
+	if theirs != l.identity {
+		const message = "dropped a message from another cluster: initial members need the same Config.Peers, and a node that joins needs none"
+		l.warn(warning{slog.LevelWarn, message, from})
+		return false
+	}
+	return l.admitSender(m)
 }

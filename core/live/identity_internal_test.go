@@ -76,16 +76,22 @@ func TestAJoinedNodeStaysInItsClusterAfterARestart(t *testing.T) {
 	})
 }
 
-// Earlier releases send no identity, and a transport may leave it out.
-func TestMessagesWithoutAnIdentityAreAccepted(t *testing.T) {
-	simulate(t, func(t *testing.T, w *faulty) {
-		w.drop(func(m *raftpb.Message) bool { m.Vote = nil; return false })
-		l, _ := roles(t, cluster(t, w, 1, 2))
-		joiner := start(t, Config{ID: 3, Transport: w})
-		require.NoError(t, l.AddVoter(t.Context(), 3))
-		write(t, l, "set x 1")
-		require.Equal(t, "1", read(t, joiner, "x"))
-	})
+func TestIncompleteMessagesAreDropped(t *testing.T) {
+	for name, damage := range map[string]func(*raftpb.Message){
+		"no identity": func(m *raftpb.Message) { m.Vote = nil },
+		"no roster":   func(m *raftpb.Message) { m.Responses = nil },
+	} {
+		t.Run(name, func(t *testing.T) {
+			simulate(t, func(t *testing.T, w *faulty) {
+				var log journal
+				w.drop(func(m *raftpb.Message) bool { damage(m); return false })
+				nodes := founders(t, Config{Peers: ids{1, 2}, Transport: w, Logger: log.logger()})
+				_, err := nodes[0].WaitForLeader(within(t, 5*time.Second))
+				require.ErrorIs(t, err, context.DeadlineExceeded)
+				require.Equal(t, 2, log.count(`WARN msg="dropped an incomplete message`), "one for each node")
+			})
+		})
+	}
 }
 
 func TestTheIdentityIsTheSameInEveryRelease(t *testing.T) {

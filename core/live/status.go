@@ -37,7 +37,7 @@ func (n *Node) Status() Status {
 	s := Status{
 		Role:          state.Role,
 		Term:          state.Term,
-		Leader:        state.Leader,
+		Leader:        l.knownLeader(),
 		Commit:        state.Commit,
 		Applied:       n.core.Applied(),
 		LeaderChanged: n.leader.Load().ended,

@@ -1,0 +1,144 @@
+package live
+
+import (
+	"errors"
+	"log/slog"
+	"math/rand/v2"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+)
+
+// A node that starts again under its old ID has forgotten its log and its vote, but it can't know that: it looks just
+// like a member that starts late. So the other nodes must recognise it, by these rules:
+//
+//  1. Start draws a random incarnation number. Every message carries the sender's roster, which lists all the
+//     incarnations that it has heard of. The receiver merges that into its own.
+//  2. A leader confirms an incarnation once a majority of the voters has listed it in a response of the leader's term.
+//     Every later leader needs the vote of one of them, so it knows the incarnation too, and confirms no other.
+//  3. Only the messages of confirmed incarnations reach raft. The exception is the election of the first leader.
+//
+// A stale leader can't be fooled either. Its successor was elected only by incarnations that it knows.
+
+var errReusedID = errors.New("another process has run under this ID, and this one lacks its log: remove this member, and add a node with a new ID")
+
+// incarnation is the process that runs under a node's ID.
+type incarnation struct {
+	number      uint64 // 0 if there have been several
+	isConfirmed bool
+}
+
+// roster is what a node knows about incarnations. Messages carry it in the field Responses, which raft uses only within
+// a node.
+type roster struct {
+	known        map[core.NodeID]incarnation
+	encoded      []*raftpb.Message // shared with the messages that were sent, so it is never modified
+	hasConfirmed bool              // the cluster has had a leader
+}
+
+// newIncarnation returns the incarnation of a node that starts. A Network refuses a reused ID, so its nodes need no
+// confirmation.
+func newIncarnation(t Transport) incarnation {
+	_, isNetwork := t.(*Network)
+	return incarnation{number: max(rand.Uint64(), 1), isConfirmed: isNetwork}
+}
+
+// merge records an incarnation. A confirmed one takes precedence; otherwise, two different ones rule each other out.
+func (r *roster) merge(id core.NodeID, other incarnation) {
+	old, isKnown := r.known[id]
+	switch {
+	case !isKnown || other.isConfirmed && !old.isConfirmed:
+		r.known[id] = other
+	case other.isConfirmed == old.isConfirmed && other.number != old.number && old.number != 0:
+		r.known[id] = incarnation{isConfirmed: old.isConfirmed}
+	default:
+		return
+	}
+	r.hasConfirmed = r.hasConfirmed || other.isConfirmed
+	r.encoded = nil
+	for id, i := range r.known {
+		r.encoded = append(r.encoded, &raftpb.Message{From: new(uint64(id)), Vote: new(i.number), Reject: new(!i.isConfirmed)})
+	}
+}
+
+func decodeIncarnation(entry *raftpb.Message) (core.NodeID, incarnation) {
+	return core.NodeID(entry.GetFrom()), incarnation{number: entry.GetVote(), isConfirmed: !entry.GetReject()}
+}
+
+// incarnationIn returns the incarnation that a message's roster lists for a node, or zero.
+func incarnationIn(m *raftpb.Message, node core.NodeID) incarnation {
+	for _, entry := range m.GetResponses() {
+		if id, i := decodeIncarnation(entry); id == node {
+			return i
+		}
+	}
+	return incarnation{}
+}
+
+// isIDReused reports whether the node has heard of another incarnation with its ID.
+func (n *Node) isIDReused() bool { return n.roster.known[n.config.ID].number != n.incarnation }
+
+// stopIfIDIsReused takes the node down at once, so that it sends nothing in the other incarnation's name.
+func (l *loop) stopIfIDIsReused() {
+	if l.isIDReused() && l.core.Up() {
+		l.fail(errReusedID)
+		_ = l.core.Crash(core.CrashClean, 0)
+	}
+}
+
+// admitSender merges a message's roster, and reports whether its sender may take part in the cluster.
+func (l *loop) admitSender(m *raftpb.Message) bool {
+	for _, entry := range m.GetResponses() {
+		l.roster.merge(decodeIncarnation(entry))
+	}
+	from := core.NodeID(m.GetFrom())
+	sender := incarnationIn(m, from)
+	if sender.number != l.roster.known[from].number {
+		l.warn(warning{slog.LevelWarn, "dropped a message from a node that started again without its log: remove it, and add a node with a new ID", from})
+		return false
+	}
+	if t := m.GetType(); t == raftpb.MsgVoteResp || t == raftpb.MsgAppResp || t == raftpb.MsgHeartbeatResp {
+		l.lastResponse[from] = m
+	}
+	return sender.isConfirmed || !l.roster.hasConfirmed
+}
+
+// confirmIncarnations lets a leader confirm the incarnations that a majority knows. The first leader confirms its voters
+// when it is elected. It confirms no others until a majority has heard of that, because they could still elect another
+// first leader.
+func (l *loop) confirmIncarnations() {
+	isFirstLeader := !l.roster.hasConfirmed
+	knowsItIsConfirmed := func(m *raftpb.Message) bool { return incarnationIn(m, core.NodeID(m.GetFrom())).isConfirmed }
+	for id, i := range l.roster.known {
+		if i.isConfirmed || !l.core.IsLeader() {
+			continue
+		}
+		listsIt := func(m *raftpb.Message) bool { return incarnationIn(m, id).number == i.number }
+		if l.majorityResponded(listsIt) && (isFirstLeader || l.majorityResponded(knowsItIsConfirmed)) {
+			l.roster.merge(id, incarnation{number: i.number, isConfirmed: true})
+		}
+	}
+}
+
+// majorityResponded reports whether this leader and the voters whose last response passes a test form a majority. Only
+// responses of the current term count.
+func (l *loop) majorityResponded(passes func(*raftpb.Message) bool) bool {
+	voters, count := l.core.Membership().Voters, 0
+	for _, id := range voters {
+		m := l.lastResponse[id]
+		if id == l.config.ID || core.Term(m.GetTerm()) == l.core.State().Term && passes(m) {
+			count++
+		}
+	}
+	return 2*count > len(voters)
+}
+
+// knownLeader returns the leader that the node reports. It reports none until it is confirmed, so a node that knows a
+// leader can also help to elect the next one.
+func (l *loop) knownLeader() core.NodeID {
+	if !l.roster.known[l.config.ID].isConfirmed {
+		return 0
+	}
+	return l.core.State().Leader
+}
