@@ -56,7 +56,7 @@ func TestCausesAreNamedByEachOfTheirLines(t *testing.T) {
 				}
 			}
 			anonymous := explain(t, read(t, []log{{"a.log", string(text)}}), logs.Options{Anonymous: true})
-			require.NotRegexp(t, `192\.0\.2|example\.org|b27e90d1|\{(member|peer|took)\}|text left out`, anonymous)
+			require.NotRegexp(t, `192\.0\.2|example\.org|b27e90d1|\{(member|peer|took|wait)\}|text left out`, anonymous)
 		})
 	}
 }
@@ -187,7 +187,7 @@ func TestCausesAreListedInTheDocs(t *testing.T) {
 	introduction, _, _ := strings.Cut(string(have), marker)
 	var want strings.Builder
 	want.WriteString(introduction)
-	names := strings.NewReplacer("{member}", "*A*", "{peer}", "*B*", "{took}", "*T*")
+	names := strings.NewReplacer("{member}", "*A*", "{peer}", "*B*", "{took}", "*T*", "{wait}", "*T*")
 	for _, section := range []struct {
 		rank  cause.Rank
 		title string // may be followed by an introduction

@@ -26,6 +26,7 @@ func FuzzRead(f *testing.F) {
 	for name := range raftFormats {
 		f.Add([]byte(leaderKilledIn(f, name)[0].text))
 	}
+	f.Add([]byte(sample(f, "causes/certificate-not-yet-valid.log")[0].text))
 	f.Add([]byte("918d434a0ff36a1c became follower at term 2\nraft.node: 918d434a0ff36a1c elected leader 0 at term 2\n"))
 	f.Add([]byte("Dec 18 16:05:30 h etcd: a \"b\\\" c\npanic: d\nmain.f()\nI1218 16:06:05.000001 e\n[pod/a] x\twarn\tb\tc\t{\"error\": \"d\"}\n" + `{"level":"warn","caller":"wal/a","msg":"request stats"}x`))
 	f.Fuzz(func(t *testing.T, content []byte) {

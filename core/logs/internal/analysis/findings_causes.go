@@ -33,10 +33,17 @@ type KnownCause struct {
 func addKnownCauses(an *Cluster) {
 	byRow := map[uint16][]*fact.Fact{}
 	hasBadSignature := slices.ContainsFunc(an.Signs, func(f *fact.Fact) bool { return f.Cause().ID == cause.TokenSignature })
+	hasEarlyCertificate := map[cause.Rank]bool{}
+	for _, f := range an.Signs {
+		if f.Cause().IsAboutEarlyCertificate() {
+			hasEarlyCertificate[f.Cause().Rank] = true
+		}
+	}
 	for _, f := range an.Signs {
 		// etcd follows the reason for rejecting a JWT with a general line, which by itself suggests an expired token.
 		isExplained := hasBadSignature && f.Cause().ID == cause.TokenInvalid && strings.Contains(f.Quote, "invalid auth token")
-		if !f.Cause().EndsTopic && !isExplained {
+		isMisleadingAlert := hasEarlyCertificate[f.Cause().Rank] && strings.Contains(f.Quote, cause.ExpiredAlert)
+		if !f.Cause().EndsTopic && !isExplained && !isMisleadingAlert {
 			byRow[f.Sign] = append(byRow[f.Sign], f)
 		}
 	}

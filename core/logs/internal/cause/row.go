@@ -6,8 +6,8 @@ import (
 )
 
 // Row describes one known problem. A log line matches the row if it contains one of Messages, none of Unless and, if
-// With is not empty, one of With. The phrases can be in the line's message, or in its error, alarm, reason or output
-// field.
+// With is not empty, one of With. The same goes for AlsoWith. The phrases can be in the line's message, or in its
+// error, alarm, reason or output field.
 type Row struct {
 	ID             string // appears in logs.Report.Causes, so it must never change
 	Label          string // a few words for the chart and for the title of the incident
@@ -16,6 +16,7 @@ type Row struct {
 	Peers          Separation
 	Messages       []Message
 	With           []string // usually errors from Go or the operating system, such as "connection refused"
+	AlsoWith       []string // a detail of those errors
 	Unless         []string // phrases that rule this row out
 	Info           bool     // etcd logs the message at the info level, so even harmless-looking lines can match
 	EndsWithLeader bool     // the problem is over once the member that logged it has found a leader
@@ -24,9 +25,9 @@ type Row struct {
 	EndsTopic      bool     // the line is not a problem, but ends the problems of its Topic; its Remedy replaces theirs
 
 	// Says describes the problem in one sentence in the past tense, which must be true even if only one line matched.
-	// {member} is replaced with the members that wrote the lines, {peer} with the peers that the lines are about, and
-	// {took} with the longest duration in the lines. The first two can be lists, so the sentence must work in both
-	// singular and plural.
+	// {member} is replaced with the members that wrote the lines, {peer} with the peers that the lines are about,
+	// {took} with the longest duration in the lines, and {wait} with the time until a certificate becomes valid. The first
+	// two can be lists, so the sentence must work in both singular and plural.
 	Says    string
 	Neutral string // replaces Says for programs other than etcd; required if Says mentions etcd or a flag
 	Guess   bool   // the line does not prove all that the sentence says

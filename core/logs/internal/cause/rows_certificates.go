@@ -14,9 +14,16 @@ var handshakes = []Message{
 	{"", "authentication handshake failed"},
 }
 
+// ExpiredAlert is what the other end of a connection is told, even if its certificate just isn't valid yet.
+const ExpiredAlert = "tls: expired certificate"
+
+// IsAboutEarlyCertificate reports whether the row is about a certificate that isn't valid yet.
+func (r *Row) IsAboutEarlyCertificate() bool { return slices.Equal(r.AlsoWith, beforeItsStart) }
+
 // These are Go's error messages for each TLS problem, from both sides of a connection.
 var (
-	expired          = []string{"certificate has expired or is not yet valid", "tls: expired certificate"}
+	expired          = []string{"certificate has expired or is not yet valid", ExpiredAlert}
+	beforeItsStart   = []string{" is before "} // as in "current time ... is before ..."
 	unknownAuthority = []string{"certificate signed by unknown authority", "tls: unknown certificate authority"}
 	wrongName        = []string{"certificate is valid for", "contain any IP SANs", "not valid for any names", "legacy Common Name", "does not match any of DNSNames"}
 	wrongUsage       = []string{"incompatible key usage"}
@@ -28,6 +35,7 @@ var (
 // These steps belong to several remedies.
 var (
 	renewCertificate   = Step{Text: "Renew the certificate. `openssl x509 -noout -dates -in FILE` shows whether a certificate has expired. If none has, check the clocks. With kubeadm, run `kubeadm certs renew`. Then restart whatever uses the certificate, one member at a time." + Caution, Docs: "op-guide/security/#notes-for-tls-authentication", General: "Renew the certificate. `openssl x509 -noout -dates -in FILE` shows whether a certificate has expired. If none has, check the clocks."}
+	compareClocks      = Step{Text: "Compare the clocks of the host that logged the error and of the certificate's issuer. One of them is probably wrong, so synchronise both, for example with NTP. Connections succeed once that host's clock reaches the certificate's start date, which `openssl x509 -noout -dates -in FILE` shows. If the issuer's clock was ahead, correct it before you issue a new certificate.", Docs: "op-guide/security/#notes-for-tls-authentication", General: AsItIs}
 	checkAuthority     = Step{Text: "Use certificates signed by a CA that the other end trusts. Check them with `openssl verify -CAfile`. Verify peer certificates against `--peer-trusted-ca-file`, client certificates against `--trusted-ca-file`, and etcd's server certificate against the `--cacert` file that `etcdctl` uses.", Docs: "op-guide/security/#basic-setup", General: "Use certificates signed by a CA that the other end trusts."}
 	allowBothUsages    = Step{Text: "Issue the certificate with both the serverAuth and clientAuth key usages. A member uses its certificates both to accept connections and to open them.", Docs: "op-guide/security/#tls-certificate-keyusage-and-extendedkeyusage", General: AsItIs}
 	useOneScheme       = Step{Text: "Use the same scheme at both ends. Compare the scheme (http or https) of etcd's listen URLs with the URLs in `etcdctl member list`, in your clients and in your health probes.", Docs: "op-guide/security/#basic-setup", General: "Use the same scheme at both ends."}
@@ -39,6 +47,30 @@ var (
 // certificateRows are about TLS. Most problems have a row for peers, one for clients, and one for releases whose lines
 // don't say which port it was. These rows come before peerRows, because their errors can mention DNS too.
 var certificateRows = []Row{
+	{
+		ID: "peer-certificate-not-yet-valid", Label: "certificate not valid yet", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		Messages: peerHandshakes,
+		With:     expired,
+		AlsoWith: beforeItsStart,
+		Says:     "A connection to a peer port failed because a certificate was not valid yet: by the checking host's clock, it would become valid {wait} later.",
+		Remedy:   []Step{compareClocks},
+	},
+	{
+		ID: "client-certificate-not-yet-valid", Label: "certificate not valid yet", Rank: Client, Topic: certificates,
+		Messages: clientHandshakes,
+		With:     expired,
+		AlsoWith: beforeItsStart,
+		Says:     "A client connection failed because a certificate was not valid yet: by the checking host's clock, it would become valid {wait} later.",
+		Remedy:   []Step{compareClocks},
+	},
+	{
+		ID: "certificate-not-yet-valid", Label: "certificate not valid yet", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		Messages: handshakes,
+		With:     expired,
+		AlsoWith: beforeItsStart,
+		Says:     "A connection failed because a certificate was not valid yet: by the checking host's clock, it would become valid {wait} later.",
+		Remedy:   []Step{compareClocks},
+	},
 	{
 		ID: "peer-certificate-expired", Label: "expired certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,

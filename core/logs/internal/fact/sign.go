@@ -93,7 +93,7 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 				if needsTrouble || !s.match(text[at:], &found) {
 					continue
 				}
-				lacksContext := len(row.With) > 0 && !has(row.With)
+				lacksContext := len(row.With) > 0 && !has(row.With) || len(row.AlsoWith) > 0 && !has(row.AlsoWith)
 				if lacksContext || has(row.Unless) || s.ambiguous && r.Bracketed {
 					continue
 				}

@@ -92,6 +92,12 @@ func parseDate(b []byte) (day Time, ok bool) {
 	return Date(y, time.Month(m), d, 0), true
 }
 
+// ParseTime parses a date and time such as those of RFC 3339, and returns it in UTC. It returns 0 if the text is invalid.
+func ParseTime(text string) Time {
+	t, _ := parseDateTime([]byte(text))
+	return t.at - t.zone
+}
+
 // parseDateTime parses a date and a time of day with T or a space between them, and an optional
 // zone. It returns the number of bytes read, 0 if there is no time.
 func parseDateTime(b []byte) (at timestamp, n int) {

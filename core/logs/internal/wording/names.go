@@ -100,7 +100,7 @@ func NamesOf(members []*analysis.Member) string {
 // ListedNamesMax limits the members that a sentence names.
 const ListedNamesMax = 5
 
-// Placeholders returns a function that fills in {member}, {peer} and {took} in a text from the table of causes (see
+// Placeholders returns a function that fills in {member}, {peer}, {took} and {wait} in a text from the table of causes (see
 // cause.Row.Says), using the given lines. The function also capitalises the text.
 func (v *Voice) Placeholders(lines []*fact.Fact) func(string) string {
 	peerNames := map[string]bool{}
@@ -125,6 +125,9 @@ func (v *Voice) Placeholders(lines []*fact.Fact) func(string) string {
 	}
 	replacer := strings.NewReplacer("{member}", member, "{peer}", peer, "{took}", took)
 	return func(text string) string {
+		if before, after, hasWait := strings.Cut(text, "{wait}"); hasWait {
+			text = before + untilValid(lines) + after
+		}
 		beginsWithName := strings.HasPrefix(text, "{member}") && named > 0
 		if text = replacer.Replace(text); beginsWithName || text == "" { // Don't capitalise a member's name.
 			return text
