@@ -170,7 +170,11 @@ func (r *Logs) advanceStream(rec *record.Record, f *fact.Fact, writers map[strin
 	key, group := r.Groups.streamKey(rec, f, writers)
 	s := writers[key]
 	if s == nil || r.Calendar.noteJump(s, rec) || s.jumpsBack(rec) {
+		previous := s
 		s = &Stream{File: len(r.Files) - 1, Index: len(r.Streams), Writer: rec.Writer, key: key, Program: rec.Program, group: group}
+		if previous != nil && rec.Writer == "" {
+			previous.bordersJump, s.bordersJump = true, true
+		}
 		r.Streams, writers[key] = append(r.Streams, s), s
 	}
 	if rec.Program == record.Dgraph {

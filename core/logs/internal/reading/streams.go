@@ -2,6 +2,7 @@ package reading
 
 import (
 	"maps"
+	"slices"
 	"sort"
 	"strings"
 
@@ -22,6 +23,7 @@ type Stream struct {
 	Processes []Process
 	Mixed     bool // several members wrote the stream, so lines without a member id cannot be attributed
 
+	bordersJump  bool // time jumps back just before or after the stream, and no prefix shows that the writer is the same
 	HidesWriters bool // the stream is mixed, and has a non-routine fact without a member id
 	HidesStops   bool // the stream is mixed, and a fact without a member id shows a process ending
 
@@ -127,10 +129,13 @@ func (r *Logs) assignWriters() {
 			p := &s.Processes[i]
 			p.HasOwnID = len(ofProcess[p]) == 1
 			p.Member = soleMember(ofProcess[p], byName[p.Name], ofStream[s.Index], ofFile[s.File], ofRotation[r.Files[s.File].Rotation])
-			if len(ofStream[s.Index]) == 0 && prefixes[s.File] > 1 && s.Writer != "" { // The ids in its file are those of other pods or hosts.
+			sharesFile := s.bordersJump || prefixes[s.File] > 1 && s.Writer != ""
+			if len(ofStream[s.Index]) == 0 && sharesFile { // The ids in its file may be those of other members.
 				p.Member = soleMember(byName[p.Name])
 			}
 		}
+		isIdentified := slices.ContainsFunc(s.Processes, func(p Process) bool { return p.HasOwnID || p.Name != "" })
+		s.Mixed = s.Mixed || s.bordersJump && !isIdentified
 	}
 	for f := range r.Facts {
 		if f.Member == 0 {
