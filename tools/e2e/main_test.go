@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"flag"
-	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -37,11 +36,7 @@ var startOnce = sync.OnceValues(func() (*e2e.Harness, error) {
 })
 
 func TestMain(m *testing.M) {
-	flag.Parse()
-	if !suite.IsFull() {
-		fmt.Println("skipped without GLASSRAFT_TESTS=full: every test needs a browser")
-		return
-	}
+	suite.FullOnlyPackage(m, "every test needs a browser")
 	if err := skipUnsupported(browser.Name(*browserName)); err != nil {
 		panic(err)
 	}

@@ -15,7 +15,6 @@ import (
 const variable = "GLASSRAFT_TESTS"
 
 // IsFull reports whether the full or the long suite runs. Call it while a test runs: Go's test cache doesn't notice a variable that is read earlier.
-// TestMain may call it to return without running the tests, because Go doesn't cache that result.
 func IsFull() bool {
 	switch value := os.Getenv(variable); value {
 	case "", "quick":
@@ -24,14 +23,6 @@ func IsFull() bool {
 		return true
 	default: // A typo must not silently select the quick suite.
 		panic(fmt.Sprintf("%s=%s (want quick, full or long)", variable, value))
-	}
-}
-
-// FullOnly skips a test in the quick suite.
-func FullOnly(t testing.TB, why string) {
-	t.Helper()
-	if !IsFull() {
-		t.Skipf("only with %s=full: %s", variable, why)
 	}
 }
 
@@ -45,14 +36,6 @@ func Size[T any](quick, full T) T {
 
 // IsLong reports whether the long suite runs.
 func IsLong() bool { return os.Getenv(variable) == "long" }
-
-// LongOnly skips a test in the quick and the full suite.
-func LongOnly(t testing.TB, why string) {
-	t.Helper()
-	if !IsLong() {
-		t.Skipf("only with %s=long: %s", variable, why)
-	}
-}
 
 // Sizes is like Size, with a third value for the long suite.
 func Sizes[T any](quick, full, long T) T {

@@ -1,6 +1,7 @@
 package suite_test
 
 import (
+	"flag"
 	"os"
 	"os/exec"
 	"slices"
@@ -13,6 +14,9 @@ import (
 )
 
 func TestTheVariableChoosesTheSuite(t *testing.T) {
+	pattern := flag.Lookup("test.run").Value
+	defer func(given string) { require.NoError(t, pattern.Set(given)) }(pattern.String())
+	require.NoError(t, pattern.Set("")) // If -run named this test, nothing would be skipped.
 	rows := []int{1, 2, 3}
 	for value, want := range map[string][]int{"": {1, 3}, "full": rows, "long": rows} {
 		t.Setenv("GLASSRAFT_TESTS", value)

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 
@@ -16,10 +15,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	if !suite.IsFull() {
-		fmt.Println("skipped without GLASSRAFT_TESTS=full: the tests compile the engine again, with the traced library")
-		return
-	}
+	suite.FullOnlyPackage(m, "the tests compile the engine again, with the traced library")
 	tracedtest.Main(m)
 }
 

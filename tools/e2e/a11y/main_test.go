@@ -5,8 +5,6 @@ package a11y_test
 import (
 	"context"
 	"errors"
-	"flag"
-	"fmt"
 	"os"
 	"testing"
 
@@ -19,11 +17,7 @@ import (
 var harness *e2e.Harness
 
 func TestMain(m *testing.M) {
-	flag.Parse()
-	if !suite.IsFull() {
-		fmt.Println("skipped without GLASSRAFT_TESTS=full: every test needs a browser")
-		return
-	}
+	suite.FullOnlyPackage(m, "every test needs a browser")
 	var err error
 	if harness, err = e2e.Start(context.Background()); err != nil {
 		panic(err)
