@@ -2,7 +2,7 @@
 //
 // A [Store] holds what a Raft node must still have after a restart (Raft paper, figure 2): its HardState, its log and
 // its newest snapshot, which replaces the purged beginning of the log. Pass it to raft as Config.Storage. The package's
-// example runs the two functions below, and docs/driver.md walks through a complete driver.
+// example runs the function below, and docs/driver.md walks through a complete driver.
 //
 // # Saving a Ready
 //
@@ -24,24 +24,15 @@
 //
 // # Bootstrapping a cluster
 //
-// Give every initial member the same snapshot at index 1, with the voters and your state machine's initial state:
-//
-//	func bootstrap(voters []uint64, state []byte) (*memstore.Store, error) {
-//		disk := memstore.New(nil)
-//		one := uint64(1)
-//		metadata := &raftpb.SnapshotMetadata{Index: &one, Term: &one, ConfState: &raftpb.ConfState{Voters: voters}}
-//		if err := disk.ApplySnapshot(&raftpb.Snapshot{Metadata: metadata, Data: state}); err != nil {
-//			return nil, err
-//		}
-//		return disk, disk.SetHardState(&raftpb.HardState{Term: &one, Commit: &one})
-//	}
+// Create each initial member's disk with [Bootstrap], from the same voters and your state machine's initial state.
 //
 // A node that joins later starts with New(nil), and learns the membership from the leader's snapshot. It ignores a
 // snapshot that doesn't list it. So whenever a node applies a membership change, call [Store.CreateSnapshot] with the
 // entry's index, the result of ApplyConfChange and the state machine's current state.
 //
 // Passing the voters to [New] instead is safe only if no node will ever join, because no log entry records them. A new
-// node would replay the log and conclude that it is the only voter, so it could become a second leader.
+// node would replay the log and conclude that it is the only voter, so it could become a second leader. Append
+// therefore returns [ErrFixedMembers] for an entry that adds a node, until the log has been compacted.
 //
 // # Starting and restarting a node
 //
@@ -65,5 +56,6 @@
 // it a database. Nothing is written to a file, and a write counts as durable as soon as the method returns. To lose a
 // write in a crash, package core never makes the call.
 //
-// Read types.go for the types, then store.go for the state, log.go and pages.go for the entries, purge.go and snapshot.go.
+// Read types.go for the types, then store.go for the state, log.go and pages.go for the entries, purge.go, snapshot.go
+// and bootstrap.go.
 package memstore

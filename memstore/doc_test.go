@@ -43,12 +43,18 @@ func TestJoinAsDocumented(t *testing.T) {
 	require.ErrorIs(t, alone[4].Propose([]byte("set x alone")), raft.ErrProposalDropped)
 }
 
-// The documentation warns of this.
-func TestANewNodeMissesVotersThatWerePassedToNew(t *testing.T) {
+// This is why New refuses to let a node join.
+func TestANewNodeMissesVotersThatNoEntryRecords(t *testing.T) {
 	t.Parallel()
-	c := electedCluster(t, withFixedVoters)
+	c := electedCluster(t, func(_ *testing.T, voters []uint64) *memstore.Store {
+		return memstore.NewPreconfigured(&raftpb.ConfState{Voters: voters})
+	})
 	c.join(4, c[1])
 	require.Equal(t, "(4)", c[4].Status().Config.Voters.String())
+
+	leader := electedCluster(t, withFixedVoters)[1]
+	require.NoError(t, leader.ProposeConfChange(oneChange(raftpb.ConfChangeAddNode, 4)))
+	require.ErrorIs(t, save(leader.disk, leader.Ready()), memstore.ErrFixedMembers)
 }
 
 func TestSaveEachReadyAsDocumented(t *testing.T) {
@@ -74,7 +80,7 @@ func TestSaveEachReadyAsDocumented(t *testing.T) {
 type diskMaker func(t *testing.T, voters []uint64) *memstore.Store
 
 func bootstrapped(t *testing.T, voters []uint64) *memstore.Store {
-	disk, err := bootstrap(voters, nil)
+	disk, err := memstore.Bootstrap(voters, nil)
 	require.NoError(t, err)
 	return disk
 }

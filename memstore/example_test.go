@@ -16,7 +16,7 @@ import (
 func Example() {
 	c, voters := cluster{}, []uint64{1, 2, 3}
 	for _, id := range voters {
-		disk, err := bootstrap(voters, nil)
+		disk, err := memstore.Bootstrap(voters, nil)
 		check(err)
 		c.start(id, disk)
 	}
@@ -38,7 +38,7 @@ func Example() {
 
 // SharedEntries reads the log without copying it. Don't write into the slice that it returns.
 func ExampleStore_SharedEntries() {
-	disk, err := bootstrap([]uint64{1}, nil)
+	disk, err := memstore.Bootstrap([]uint64{1}, nil)
 	check(err)
 	c := cluster{}
 	c.start(1, disk)
@@ -57,15 +57,17 @@ func ExampleStore_SharedEntries() {
 	// 3 "hello"
 }
 
-// bootstrap returns the disk of one of a cluster's initial members.
-func bootstrap(voters []uint64, state []byte) (*memstore.Store, error) {
-	disk := memstore.New(nil)
-	one := uint64(1)
-	metadata := &raftpb.SnapshotMetadata{Index: &one, Term: &one, ConfState: &raftpb.ConfState{Voters: voters}}
-	if err := disk.ApplySnapshot(&raftpb.Snapshot{Metadata: metadata, Data: state}); err != nil {
-		return nil, err
-	}
-	return disk, disk.SetHardState(&raftpb.HardState{Term: &one, Commit: &one})
+// A node that joins is given the initial voters too, although it isn't one of them.
+func ExampleNewPreconfigured() {
+	c, initial := cluster{}, &raftpb.ConfState{Voters: []uint64{1}}
+	c.start(1, memstore.NewPreconfigured(initial))
+	c.start(2, memstore.NewPreconfigured(initial))
+	check(c[1].Campaign())
+	c.settle()
+	check(c[1].ProposeConfChange(&raftpb.ConfChange{Type: raftpb.ConfChangeAddNode.Enum(), NodeId: new(uint64(2))}))
+	c.settle()
+	fmt.Println("S2 knows the voters", c[2].Status().Config.Voters)
+	// Output: S2 knows the voters (1 2)
 }
 
 // save writes everything in a Ready that must survive a restart.

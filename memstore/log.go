@@ -123,7 +123,7 @@ func (s *Store) limitBySize(start, end int, maxSizeBytes uint64) int {
 // are not checked. The caller keeps the slice, but must no longer modify the
 // entries. It is a method of raft.MemoryStorage.
 //
-// It returns ErrMalformed or ErrGap, and then changes nothing.
+// It returns ErrMalformed, ErrGap or ErrFixedMembers, and then changes nothing.
 func (s *Store) Append(entries []*raftpb.Entry) error {
 	if err := checkConsecutive(entries); err != nil {
 		return err
@@ -145,6 +145,9 @@ func (s *Store) Append(entries []*raftpb.Entry) error {
 	// Written without lastIndex()+1, which could overflow.
 	if first-1 > s.lastIndex() {
 		return fmt.Errorf("memstore: append at %d: %w: last index is %d", first, ErrGap, s.lastIndex())
+	}
+	if err := s.checkAdditions(entries); err != nil {
+		return err
 	}
 	s.truncateFrom(first)
 	if s.borrowsLineage { // The original may append other entries.

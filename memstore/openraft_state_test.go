@@ -34,7 +34,7 @@ func TestOpenraftGetMembershipFromLogAndEmptyStateMachine(t *testing.T) {
 	t.Parallel()
 	change, err := proto.Marshal(&raftpb.ConfChange{Type: raftpb.ConfChangeAddNode.Enum(), NodeId: new(uint64(7))})
 	require.NoError(t, err)
-	store := memstore.New(&raftpb.ConfState{Voters: []uint64{1}})
+	store := memstore.NewPreconfigured(&raftpb.ConfState{Voters: []uint64{1}})
 	require.NoError(t, store.Append([]*raftpb.Entry{
 		{Index: new(uint64(1)), Term: new(uint64(1)), Type: raftpb.EntryConfChange.Enum(), Data: change},
 	}))

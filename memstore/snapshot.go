@@ -77,14 +77,12 @@ func (s *Store) CreateSnapshot(index uint64, confState *raftpb.ConfState, data [
 // It ignores a snapshot that is nil or has neither an index nor members, which in a Ready
 // means that there is no snapshot. It returns raft.ErrSnapOutOfDate, and changes nothing, if
 // the snapshot is not newer than the current one. If there is none yet, it accepts members
-// without an index, which can start a cluster that no node will join.
+// without an index, which has the same effect as passing them to [New].
 func (s *Store) ApplySnapshot(snapshot *raftpb.Snapshot) error {
 	// Clone first: EnsureSnapshot fills in missing fields.
 	snapshot = raftpb.EnsureSnapshot(proto.CloneOf(snapshot))
 	metadata := snapshot.GetMetadata()
-	members := metadata.GetConfState()
-	hasMembers := len(members.GetVoters())+len(members.GetVotersOutgoing())+len(members.GetLearners())+len(members.GetLearnersNext()) > 0
-	if metadata.GetIndex() == 0 && !hasMembers {
+	if metadata.GetIndex() == 0 && len(membersOf(metadata.GetConfState())) == 0 {
 		return nil
 	}
 
@@ -95,6 +93,9 @@ func (s *Store) ApplySnapshot(snapshot *raftpb.Snapshot) error {
 		return raft.ErrSnapOutOfDate
 	}
 	s.snapshot = snapshot
+	if metadata.GetIndex() == 0 {
+		s.unrecorded = metadata.GetConfState()
+	}
 	s.entries = pagedLog{}
 	s.lineage = new(Lineage)
 	s.purged = LogID{Term: Term(metadata.GetTerm()), Index: Index(metadata.GetIndex())}

@@ -30,7 +30,7 @@ var (
 )
 
 // Store is a node's disk in memory. It is safe for concurrent use. Create one
-// with New.
+// with Bootstrap or New.
 type Store struct {
 	mu sync.Mutex
 
@@ -41,6 +41,9 @@ type Store struct {
 	// snapshot and its metadata are never nil. Its index is 0 until there is a
 	// snapshot. The message is never modified in place.
 	snapshot *raftpb.Snapshot
+	// unrecorded is the initial configuration if a node that joins wouldn't learn it from
+	// the log, and nil otherwise. The message is never modified in place.
+	unrecorded *raftpb.ConfState
 
 	// purged is the last purged entry, or zero.
 	purged LogID
@@ -74,9 +77,19 @@ var _ raft.Storage = (*Store)(nil)
 // and an empty log that starts at index 1. The node starts with the
 // configuration confState, which is nil for a node that joins a cluster.
 //
-// No log entry records confState, so pass the voters only if no node will ever join.
-// Otherwise, bootstrap the cluster from a snapshot, as the package's documentation shows.
+// No log entry records confState, so pass the voters only if no node will ever join:
+// Append refuses an entry that adds one. Otherwise, use [Bootstrap].
 func New(confState *raftpb.ConfState) *Store {
+	s := NewPreconfigured(confState)
+	if len(membersOf(confState)) > 0 {
+		s.unrecorded = proto.CloneOf(confState)
+	}
+	return s
+}
+
+// NewPreconfigured is like New, but lets nodes join. That is safe only if every node starts
+// with the same confState, even one that joins later and isn't listed, as in package core.
+func NewPreconfigured(confState *raftpb.ConfState) *Store {
 	snapshot := &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{ConfState: proto.CloneOf(confState)}}
 	return &Store{snapshot: raftpb.EnsureSnapshot(snapshot), lineage: new(Lineage)}
 }
@@ -90,6 +103,7 @@ func (s *Store) Clone() *Store {
 	clone := &Store{
 		hardState:      s.hardState,
 		snapshot:       s.snapshot,
+		unrecorded:     s.unrecorded,
 		purged:         s.purged,
 		entries:        s.entries.clone(),
 		lineage:        s.lineage,

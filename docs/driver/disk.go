@@ -1,8 +1,6 @@
 package main
 
 import (
-	"go.etcd.io/raft/v3/raftpb"
-
 	"glassraft/fsm"
 	"glassraft/memstore"
 )
@@ -27,10 +25,7 @@ func emptyDisk() *disk { return &disk{memstore.New(nil), memstore.New(nil)} }
 func founderDisk(voters []uint64) *disk {
 	data, err := fsm.NewKV().Snapshot()
 	must(err)
-	d, one := emptyDisk(), uint64(1)
-	metadata := &raftpb.SnapshotMetadata{Index: &one, Term: &one, ConfState: &raftpb.ConfState{Voters: voters}}
-	must(d.ApplySnapshot(&raftpb.Snapshot{Data: data, Metadata: metadata}))
-	must(d.SetHardState(&raftpb.HardState{Term: &one, Commit: &one}))
-	d.sync()
-	return d
+	store, err := memstore.Bootstrap(voters, data)
+	must(err)
+	return &disk{store, store.Clone()}
 }
