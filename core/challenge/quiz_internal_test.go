@@ -82,7 +82,7 @@ func TestACaseIsPartOfASafeRun(t *testing.T) {
 				require.NoError(t, err)
 			}
 			require.Equal(t, c.After.State, h.Cluster().Nodes()[c.Message.GetTo()-1].State())
-			require.Empty(t, h.Observer().(*check.Checker).WatchedViolations())
+			require.Empty(t, h.Observer().(*check.Checker).Violations())
 		}
 	}
 }

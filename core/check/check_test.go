@@ -30,9 +30,6 @@ func TestANewCheckerHasFoundNothing(t *testing.T) {
 	t.Parallel()
 	checker := check.New()
 	require.Empty(t, checker.Violations())
-	found, err := checker.Linearizable(0)
-	require.NoError(t, err)
-	require.Empty(t, found)
 }
 
 // entry returns a log entry.

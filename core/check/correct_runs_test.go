@@ -58,13 +58,9 @@ func (h *honest) requireSameDisks() {
 // was a single voter: the library lets it answer a read with an old value after a
 // restart (core/paper, TestLoneVoterAnswersAReadWithThePastAfterARestart).
 func (h *honest) requireHonest() {
-	require.Empty(h.T, h.checker.WatchedViolations())
-	if h.lone {
-		return
+	for _, v := range h.checker.Violations() {
+		require.True(h.T, h.lone && v.Property == check.Linearizability, "%v", v)
 	}
-	found, err := h.checker.Linearizable(check.StepsUsual)
-	require.NoError(h.T, err)
-	require.Empty(h.T, found)
 }
 
 // drawHonest draws a run with the given number of events.

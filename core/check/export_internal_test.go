@@ -9,3 +9,24 @@ func (c *Checker) OnDisk(id core.NodeID, index core.Index) (term core.Term, foun
 	term, found = d.term(index)
 	return term, found, d.last
 }
+
+const StepsMax = stepsMax
+
+// FitsLog reports whether the order of the log explains all answers, so that the judge has never had to search.
+func (c *Checker) FitsLog() bool { return len(c.judge.anomalies) == 0 }
+
+// WrongAnswers returns the violations of Linearizability.
+func (c *Checker) WrongAnswers() (list []Violation) {
+	for _, v := range c.violations {
+		if v.Property == Linearizability {
+			list = append(list, v)
+		}
+	}
+	return list
+}
+
+// JudgeAgain gives the whole history to a new judge.
+func (c *Checker) JudgeAgain() []Violation {
+	j := newJudge()
+	return j.update(&c.history)
+}

@@ -10,7 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/core/check"
 	"glassraft/tools/suite"
 )
 
@@ -26,8 +25,7 @@ crash 1
 `, each)+strings.Repeat("run for 1s\n", each/10))
 		require.Len(b, checker.Requests(math.MaxInt), 20*each)
 		return func() {
-			found, _ := checker.Linearizable(check.StepsAsked)
-			require.Empty(b, found)
+			require.Empty(b, checker.JudgeAgain())
 		}
 	}
 	suite.ReportRatio(b, "10x/1x", checkOf(100), checkOf(1000))

@@ -26,7 +26,7 @@ func TestRandomRunsAgreeWithPorcupine(t *testing.T) {
 	seen := map[string]int{}
 	for seed := range suite.Sizes[uint64](45, 300, 3000) {
 		r := playRandomRun(t, seed)
-		found := r.checker.Judge().Violations
+		found := r.checker.WrongAnswers()
 		after := r.log.verdict(len(r.Events))
 		if len(found) > 0 {
 			require.NotEqual(t, porcupine.Illegal, r.log.verdict(len(r.Events)-1), "seed %d: the checker was late", seed)
@@ -42,8 +42,7 @@ func TestRandomRunsAgreeWithPorcupine(t *testing.T) {
 			seen["violated, "+string(after)]++
 		}
 		if r.C.Config().Options.Without == 0 && !r.hasManualWrites {
-			againstTheLog, _ := r.checker.Linearizable(0)
-			require.Empty(t, againstTheLog, "seed %d: correct Raft needs no search", seed)
+			require.True(t, r.checker.FitsLog(), "seed %d: correct Raft needs no search", seed)
 		}
 	}
 	t.Log(seen)
@@ -85,7 +84,7 @@ func playRandomRun(t *testing.T, seed uint64) *randomRun {
 	if config.Options.Without.Has(core.RuleReadMajority) {
 		weather.Hostility %= schedule.Rough // Rough weather would heal the partitions that cause stale reads.
 	}
-	for len(r.Events) < eventsMax && len(r.checker.Judge().Violations) == 0 {
+	for len(r.Events) < eventsMax && len(r.checker.WrongAnswers()) == 0 {
 		if random.IntN(25) == 0 {
 			_, _ = r.Try(r.randomAction()) // A node that is down refuses it.
 			continue

@@ -84,7 +84,7 @@ func (r *stepRun) play(events int, wanted func(check.Violation) bool) (found []c
 		} else if e, ok := schedule.Chaos(r.cluster, r.random.Uint64(), oneIn); ok {
 			r.do(e)
 		}
-		for all := r.checker.WatchedViolations(); seen < len(all); seen++ {
+		for all := r.checker.Violations(); seen < len(all); seen++ {
 			if wanted(all[seen]) {
 				found = append(found, all[seen])
 			}
@@ -159,7 +159,7 @@ func TestNoScriptBreaksAStepRule(t *testing.T) {
 		runner.Mute()
 		runner.Run()
 		require.True(t, runner.History().Config().CheckSteps, name)
-		found := runner.History().Observer().(*check.Checker).WatchedViolations()
+		found := runner.History().Observer().(*check.Checker).Violations()
 		require.False(t, slices.ContainsFunc(found, breaksStepRule), "%s: %v", name, found)
 	}
 }
@@ -198,6 +198,6 @@ func TestACloneChecksStepsOnItsOwn(t *testing.T) {
 		e, _ := schedule.Chaos(r.cluster, r.random.Uint64(), 30)
 		r.do(e)
 	}
-	require.Empty(t, r.checker.WatchedViolations())
+	require.Empty(t, r.checker.Violations())
 	require.Equal(t, same.checker.Clone(), kept.Clone())
 }

@@ -134,7 +134,7 @@ func TestTheLinkOpensAtTheViolation(t *testing.T) {
 	require.NoError(t, err)
 	run, err := script.LoadShort(short, func() core.Observer { return check.New() }, nil)
 	require.NoError(t, err)
-	require.EqualValues(t, run.At(), run.Observer().(*check.Checker).Judge().Violations[0].Event)
+	require.EqualValues(t, run.At(), run.Observer().(*check.Checker).Violations()[0].Event)
 }
 
 func TestALongRunIsKeptAsAFile(t *testing.T) {

@@ -83,7 +83,7 @@ func (w World) seekKnownFault(seed uint64, c *core.Cluster, next generator) gene
 }
 
 // firstKnownFault returns the first known fault that has made the run fail, or "".
-func (r *Run) firstKnownFault() knownfault.Fault { return r.knownFaults.FirstFault(r.latest()) }
+func (r *Run) firstKnownFault() knownfault.Fault { return r.knownFaults.FirstFault() }
 
 // knownFault returns the known fault that explains the run's failure, or "". Unlike firstKnownFault, it doesn't blame a
 // fault if the latest event also caused a failure that no known fault explains. It also covers a run that the recovery

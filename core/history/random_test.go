@@ -133,13 +133,9 @@ func (l *live) checker() *check.Checker { return l.h.Observer().(*check.Checker)
 // which is the library's behaviour (core/paper,
 // TestLoneVoterAnswersAReadWithThePastAfterARestart).
 func (l *live) requireSafe() {
-	require.Empty(l.t, l.checker().WatchedViolations())
-	if l.lone {
-		return
+	for _, v := range l.checker().Violations() {
+		require.True(l.t, l.lone && v.Property == check.Linearizability, "%v", v)
 	}
-	found, err := l.checker().Linearizable(check.StepsUsual)
-	require.NoError(l.t, err)
-	require.Empty(l.t, found)
 }
 
 // requireConfigurations requires that raft uses the configuration that each node

@@ -50,7 +50,9 @@ func newWorldOf(t *testing.T, nodes int, config core.Config) *world {
 	w := &world{World: coretest.New(t, config), checker: check.New()}
 	w.Observe = func(e core.Event, effects core.Effects) {
 		w.checker.Observe(w.C, e, effects)
-		require.Empty(t, w.checker.WatchedViolations(), "%v", e)
+		for _, v := range w.checker.Violations() { // Some tests provoke a stale read, and check the answer themselves.
+			require.Equal(t, check.Linearizability, v.Property, "%v: %s", e, v.Reason)
+		}
 	}
 	w.AddVoters(nodes)
 	return w

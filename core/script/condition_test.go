@@ -22,7 +22,7 @@ func parseCondition(t require.TestingT, text string) script.Condition {
 func TestConditionSeesEachFieldOfASituation(t *testing.T) {
 	t.Parallel()
 	frame := &view.Frame{Event: 7}
-	violations := []check.Violation{{Property: check.Linearizability}}
+	violations := []check.Violation{{Property: check.LogMatching}}
 	for _, row := range []struct {
 		name, text string
 		situation  script.Situation
@@ -30,7 +30,6 @@ func TestConditionSeesEachFieldOfASituation(t *testing.T) {
 		{"Frame", "events = 7", script.Situation{Frame: frame}},
 		{"Look", "events = 7", script.Situation{Look: func() *view.Frame { return frame }}},
 		{"Violations", "violated = 1", script.Situation{Violations: violations}},
-		{"Linearizable", "not safe", script.Situation{Linearizable: func() check.Verdict { return check.Verdict{Violations: violations} }}},
 	} {
 		c := parseCondition(t, row.text)
 		require.True(t, c.Holds(row.situation), row.name)

@@ -49,7 +49,7 @@ func TestAgainDoesTheSameEventsWithAMendedDriver(t *testing.T) {
 				rest = rest[1:]
 			}
 			require.Equal(t, passed, len(rest))
-			require.Empty(t, h.Observer().(*check.Checker).WatchedViolations())
+			require.Empty(t, h.Observer().(*check.Checker).Violations())
 			mended := string(h.Trace())
 			require.NotContains(t, mended, "breaks the contract on purpose")
 			require.NotContains(t, mended, "panic")

@@ -146,7 +146,7 @@ func playedBy(t *testing.T, text string) *played {
 
 func (p *played) violated() []check.Property {
 	var list []check.Property
-	for _, v := range p.runner.History().Observer().(*check.Checker).WatchedViolations() {
+	for _, v := range p.runner.History().Observer().(*check.Checker).Violations() {
 		list = append(list, v.Property)
 	}
 	return list
@@ -251,7 +251,7 @@ func TestTheMendedDriverSurvivesTheVeryEvents(t *testing.T) {
 					require.NotContains(t, []core.EffectKind{core.KindNodePanicked, core.KindContractBroken}, fx.Kind())
 				}
 			}
-			require.Empty(t, checker.WatchedViolations())
+			require.Empty(t, checker.Violations())
 			require.Greater(t, done, len(p.events)*9/10)
 		})
 	}

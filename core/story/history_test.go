@@ -70,19 +70,6 @@ func TestALoadedRunHasItsWholeStory(t *testing.T) {
 	require.Equal(t, want, loaded.Story(loaded.End(loaded.At())).String())
 }
 
-func TestWithKeepsTheOrderOfEvents(t *testing.T) {
-	h := play(t, "testdata/stuck.txt")
-	s := h.Story(h.At())
-	at := s.Item(1)
-	with := s.With(check.Violation{Property: check.Linearizability, Event: at.Event, Reason: "It is stale."}, at.Time)
-	require.Equal(t, s.Len()+1, with.Len())
-	require.Equal(t, story.Item{
-		Broken: true, Event: at.Event, LastEvent: at.Event, Time: at.Time, LastTime: at.Time, Text: "Linearizability was violated", Cause: "It is stale",
-		Last: story.Occurrence{Kind: story.KindViolation, Property: check.Linearizability},
-	}, with.Item(2))
-	require.Equal(t, s.Item(2), with.Item(3))
-}
-
 // BenchmarkEvent measures an event of a busy cluster in rough weather, without and with a narrator, early and late in a run.
 // BenchmarkEvent/.../clone measures the narrator's part of a checkpoint.
 func BenchmarkEvent(b *testing.B) {

@@ -112,7 +112,7 @@ func (e experiment) wrong(t *testing.T, text string) []string {
 	}
 	end := func() {
 		var violated []string
-		for _, v := range h.Observer().(*check.Checker).WatchedViolations() {
+		for _, v := range h.Observer().(*check.Checker).Violations() {
 			violated = append(violated, v.Property.String())
 		}
 		hold("the contract", slices.Compact(broke), e.name)

@@ -81,8 +81,7 @@ func (r *trackedRun) cause() Fault { return r.faults.Cause(r.Step) }
 
 // hasFailed reports whether a guarantee is broken or a node has panicked.
 func (r *trackedRun) hasFailed() bool {
-	violations := len(r.Checker.WatchedViolations()) + len(r.Checker.Judge().Violations)
-	return violations > 0 || r.Effects.First(core.KindNodePanicked) != nil
+	return len(r.Checker.Violations()) > 0 || r.Effects.First(core.KindNodePanicked) != nil
 }
 
 // replay returns the run after all its events.
