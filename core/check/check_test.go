@@ -145,11 +145,6 @@ func TestViolationsKeepTheOrderInWhichTheyHappened(t *testing.T) {
 	require.Equal(t, []check.Property{check.MonotonicTerm, check.ElectionSafety, check.LogMatching}, order)
 }
 
-func TestLinearizabilityIsNotWatched(t *testing.T) {
-	t.Parallel()
-	require.Equal(t, check.Properties(), append(check.Watched(), check.Linearizability))
-}
-
 // A broken cluster may run forever.
 func TestViolationsAreBounded(t *testing.T) {
 	t.Parallel()

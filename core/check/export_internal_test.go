@@ -13,7 +13,9 @@ func (c *Checker) OnDisk(id core.NodeID, index core.Index) (term core.Term, foun
 const StepsMax = stepsMax
 
 // FitsLog reports whether the order of the log explains all answers, so that the judge has never had to search.
-func (c *Checker) FitsLog() bool { return len(c.judge.anomalies) == 0 }
+func (c *Checker) FitsLog() bool {
+	return len(c.history.judge.anomalies)+len(c.history.judge.violated) == 0
+}
 
 // WrongAnswers returns the violations of Linearizability.
 func (c *Checker) WrongAnswers() (list []Violation) {
@@ -23,10 +25,4 @@ func (c *Checker) WrongAnswers() (list []Violation) {
 		}
 	}
 	return list
-}
-
-// JudgeAgain gives the whole history to a new judge.
-func (c *Checker) JudgeAgain() []Violation {
-	j := newJudge()
-	return j.update(&c.history)
 }

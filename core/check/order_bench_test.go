@@ -13,20 +13,20 @@ import (
 	"glassraft/tools/suite"
 )
 
-// BenchmarkTwentyClientsOnOneKey compares the time to check 20,000 operations with the time to check 2,000.
+// BenchmarkTwentyClientsOnOneKey compares the time to play and check 20,000 operations with that for 2,000.
 func BenchmarkTwentyClientsOnOneKey(b *testing.B) {
-	checkOf := func(each int) func() {
-		checker := played(b, fmt.Sprintf(`add-nodes 3 voters=(1,2,3)
+	runOf := func(each int) func() {
+		return func() {
+			checker := played(b, fmt.Sprintf(`add-nodes 3 voters=(1,2,3)
 campaign 1
 stabilize
 add-clients 20 keys=1 think-us=0 operations=%d
 run for 500ms
 crash 1
 `, each)+strings.Repeat("run for 1s\n", each/10))
-		require.Len(b, checker.Requests(math.MaxInt), 20*each)
-		return func() {
-			require.Empty(b, checker.JudgeAgain())
+			require.Len(b, checker.Requests(math.MaxInt), 20*each)
+			require.Empty(b, checker.Violations())
 		}
 	}
-	suite.ReportRatio(b, "10x/1x", checkOf(100), checkOf(1000))
+	suite.ReportRatio(b, "10x/1x", runOf(100), runOf(1000))
 }

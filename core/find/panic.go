@@ -21,8 +21,8 @@ func OrPanic(c script.Condition) (extended script.Condition, seeksAnyViolation b
 	if holdsAfter(nil) {
 		return c, false
 	}
-	for _, p := range check.Watched() {
-		if !holdsAfter([]check.Violation{{Property: p}}) {
+	for _, p := range check.Properties() {
+		if p != check.Linearizability && !holdsAfter([]check.Violation{{Property: p}}) {
 			return c, false
 		}
 	}
