@@ -42,6 +42,8 @@ func TestTheReasonSaysWhetherTheSearchGaveUp(t *testing.T) {
 		doubts = append(doubts, sends(1, i+1, "append x a"), ends(1, i+1, inDoubt))
 	}
 	wrongRead := effects{reads(99, 1, "x"), ends(99, 1, is("zz"))}
+	reordered := entangled(20, "abcdefghijklmnopqrts")
+	readOfLog := effects{reads(98, 1, "x"), ends(98, 1, is("abcdefghijklmnopqrst"))}
 	for name, row := range map[string]struct {
 		effects effects
 		reason  string
@@ -50,9 +52,14 @@ func TestTheReasonSaysWhetherTheSearchGaveUp(t *testing.T) {
 		"it tries all guesses":     {slices.Concat(doubts[:4], wrongRead), unexplained + ": it could only return not found."},
 		"too many orders":          {entangled(20, "zz"), unexplained + gaveUp},
 		"too many writes in doubt": {slices.Concat(doubts, wrongRead), unexplained + gaveUp},
-		"too long a history":       {slices.Concat(long, wrongRead), unexplained + gaveUp},
+		"a long history":           {slices.Concat(long, wrongRead), unexplained + ": it could only return 5."},
 		"an earlier answer needed another order": {
-			append(entangled(20, "abcdefghijklmnopqrts"), reads(98, 1, "x"), ends(98, 1, is("abcdefghijklmnopqrst"))),
+			slices.Concat(reordered, readOfLog),
+			"c98's read of x doesn’t fit the earlier answers. " +
+				"This contradicts the log: c99's read of x returned abcdefghijklmnopqrts, but the committed writes to x don’t explain that.",
+		},
+		"an earlier answer needed another order, and too many writes are in doubt": {
+			slices.Concat(reordered, doubts[2:], readOfLog),
 			"c98's read of x doesn’t fit the earlier answers, and the search for an order that explains them all gave up. " +
 				"This certainly contradicts the log: c99's read of x returned abcdefghijklmnopqrts, but the committed writes to x don’t explain that.",
 		},
