@@ -49,14 +49,14 @@ func (j *judge) requestsAfter(anchor *place, key string) (list []*request) {
 	}
 	for at := range j.count {
 		r := j.requests.Get(at)
-		isCandidate := r.command.Verb != "" && r.command.Key == key && r.operations > 0
+		isCandidate := r.command.Key == key && r.operations > 0
 		if !isCandidate || r.returned < first.call || r.call == first.call {
 			continue
 		}
 		if r.call < first.returned {
 			r.returned = never
 		}
-		if r.isAnswered() || r.command.Verb != fsm.Get {
+		if r.isAnswered() || r.isWrite() {
 			list = append(list, new(r))
 		}
 	}
