@@ -23,18 +23,14 @@ func (n *Narrator) tellViolations(all []check.Violation) {
 	for ; s.violations < len(all); s.violations++ {
 		if v := all[s.violations]; s.properties&(1<<v.Property) == 0 {
 			s.properties |= 1 << v.Property
-			n.tell(violationItem(v))
+			n.tell(Item{
+				Text:        say.Fill("{property} was violated", v.Property),
+				Cause:       say.Edit(v.Reason, asClause),
+				Broken:      true,
+				Last:        Occurrence{Kind: KindViolation, Property: v.Property},
+				VoteChanged: v.Vote != check.VoteUnchanged,
+			})
 		}
-	}
-}
-
-func violationItem(v check.Violation) Item {
-	return Item{
-		Text:        say.Fill("{property} was violated", v.Property),
-		Cause:       say.Edit(v.Reason, asClause),
-		Broken:      true,
-		Last:        Occurrence{Kind: KindViolation, Property: v.Property},
-		VoteChanged: v.Vote != check.VoteUnchanged,
 	}
 }
 

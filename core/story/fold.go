@@ -59,7 +59,7 @@ func (w *writer) tellFold(f *fold, item Item) {
 	old := w.story.Item(f.item)
 	item.Event, item.Time = old.Event, old.Time
 	item.LastEvent, item.LastTime = w.cluster.Events(), w.cluster.Now()
-	w.story.items = w.story.items.splice(f.item, 1, item)
+	w.story.items = w.story.items.replace(f.item, item)
 }
 
 // closeFolds marks a turning point.

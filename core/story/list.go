@@ -39,12 +39,11 @@ func (l *list[T]) at(i int) T {
 	return *l.last
 }
 
-// splice returns a list in which v replaces count elements, starting at index i. Its cost grows with the number of
-// later elements.
-func (l *list[T]) splice(i, count int, v T) *list[T] {
+// replace returns a list in which v replaces the element at index i. Its cost grows with the number of later elements.
+func (l *list[T]) replace(i int, v T) *list[T] {
 	var later []*T
 	for ; l.len() > i; l = l.rest {
-		if l.length > i+count {
+		if l.length > i+1 {
 			later = append(later, l.last)
 		}
 	}

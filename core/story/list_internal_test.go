@@ -13,9 +13,12 @@ func TestListsBehaveLikeSlicesAndNeverChange(t *testing.T) {
 	lists, want := []*list[int]{nil}, [][]int{{}}
 	for step := range 300 {
 		l, s := lists[step], want[step]
-		i := max(len(s)-int(core.Draw(1, 0, uint64(step), 0)%5), 0)
-		count := min(step%2, len(s)-i)
-		lists, want = append(lists, l.splice(i, count, step)), append(want, slices.Replace(slices.Clone(s), i, i+count, step))
+		if step%2 == 0 {
+			lists, want = append(lists, l.append(new(step))), append(want, append(slices.Clip(s), step))
+			continue
+		}
+		i := max(len(s)-1-int(core.Draw(1, 0, uint64(step), 0)%5), 0)
+		lists, want = append(lists, l.replace(i, step)), append(want, slices.Replace(slices.Clone(s), i, i+1, step))
 	}
 	for v, l := range lists {
 		require.Equal(t, want[v], l.slice())

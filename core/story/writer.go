@@ -44,5 +44,5 @@ func (w *writer) beginSpan(spans *list[Span], s Span) *list[Span] {
 func (w *writer) endSpan(spans *list[Span], i int) *list[Span] {
 	s := spans.at(i)
 	s.ToEvent, s.To = w.cluster.Events(), w.cluster.Now()
-	return spans.splice(i, 1, s)
+	return spans.replace(i, s)
 }

@@ -11,3 +11,4 @@
    250 ms  S2 won term 2                        S1 still thinks that it leads
    250 ms  x = new is done                      S2 answered; 2 of 3 voters have the entry
    250 ms  A read of x returned old             S1 answered from its lease, without asking a majority
+   250 ms  Linearizability was violated         The read of x at S1 returned old, but "set x new" had been acknowledged before it was sent: it could only return new

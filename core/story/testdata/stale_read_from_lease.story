@@ -11,3 +11,4 @@
    952 ms  S3 won term 4                       S1 still thinks that it leads
   1011 ms  x = 2 is done                       S3 answered; 2 of 3 voters have the entry
   1052 ms  A read of x returned 1              S1 answered from its lease, without asking a majority
+  1052 ms  Linearizability was violated        The read of x at S1 returned 1, but "set x 2" had been acknowledged before it was sent: it could only return 2
