@@ -21,6 +21,9 @@ type Window struct {
 	Phone bool
 	// Stored returns what the browser's storage holds under a key at this moment; another tab may have written it. It may be nil.
 	Stored func(key string) string
+	// Store writes a value to that storage at once, and reports whether the browser allowed it. The value "" removes the
+	// key. It may be nil.
+	Store func(key, value string) bool
 	// StoredRunIDs returns the IDs of the runs in that storage. It may be nil.
 	StoredRunIDs func() []string
 	// PrefersDark reports whether the default theme is currently dark. It may be nil.
@@ -54,6 +57,9 @@ func (w *Window) Read(key string) string {
 	}
 	return w.Stored(key)
 }
+
+// Write returns the result of Store, or true if there is no storage. Unlike a request, a rollback doesn't undo it.
+func (w *Window) Write(key, value string) bool { return w.Store == nil || w.Store(key, value) }
 
 // ClusterSize returns the number of nodes for a new cluster, given the usual number. On a phone, it returns a number
 // that is small enough for the nodes to be legible.

@@ -1,4 +1,6 @@
-// Package settings saves the user's choices in the browser's storage and applies them at the next visit: the
-// appearance, the speed, whether Next steps by stops or by events, and the progress in the course. They are not part of
-// a run.
+// Package settings stores the user's settings and their progress in the course, and restores them at the next visit.
+//
+// The browser's storage owns the progress, and a tab only holds a copy. app.Model.Update calls Read before it handles a
+// message, and Save afterwards. Save writes at once, and only what the user has changed in this tab. Other settings, such
+// as the theme, are read only at the start, so that two open tabs can differ.
 package settings

@@ -6,29 +6,37 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/settings"
 	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/mode/course"
 )
 
+// recordWrites returns the values that a page will write to the storage.
+func recordWrites(page *apptest.Page) *[]string {
+	var values []string
+	page.Window.Store = func(_, value string) bool {
+		values = append(values, value)
+		return true
+	}
+	return &values
+}
+
 func TestChoicesComeBackAtTheNextVisit(t *testing.T) {
 	t.Parallel()
 	page := apptest.New(t)
-	lessons := &course.Model{}
+	lessons, saved := &course.Model{}, recordWrites(page)
 	m := settings.New(page.Window, page.Appearance, page.Session, lessons)
 	m.Load("", false)
 	m.Save()
-	require.Empty(t, page.Window.TakeRequests(), "nothing has changed")
+	require.Empty(t, *saved, "nothing has changed")
 	page.Appearance.Theme, page.Appearance.ReducedMotion, page.Session.Speed = "dark", true, 5
 	lessons.RecordProgress("a-write", course.Progress{Step: 2, Steps: 9})
 	m.Save()
-	saved := apptest.Requests[browser.SaveSettings](page)
-	require.Len(t, saved, 1)
+	require.Len(t, *saved, 1)
 
 	next, nextLessons := apptest.New(t), &course.Model{}
 	m = settings.New(next.Window, next.Appearance, next.Session, nextLessons)
-	m.Load(saved[0].Value, false)
+	m.Load((*saved)[0], false)
 	require.Equal(t, "dark", next.Appearance.Theme)
 	require.True(t, next.Appearance.ReducedMotion)
 	require.Equal(t, 5, next.Session.Speed)
@@ -51,13 +59,14 @@ func TestOnlyValidSettingsApplyAndAreWrittenBack(t *testing.T) {
 	} {
 		page := apptest.New(t)
 		page.Session.ByEvents = false
+		saved := recordWrites(page)
 		m := settings.New(page.Window, page.Appearance, page.Session, &course.Model{})
 		m.Load(row.stored, true)
 		require.Equal(t, row.reducedMotion, page.Appearance.ReducedMotion, name)
 		page.Appearance.NoCharacterKeys = true
 		m.Save()
 		m.Save()
-		require.Equal(t, []browser.Request{browser.SaveSettings{Value: strings.Replace(row.want, "}", `,"noKeys":true}`, 1)}}, page.Window.TakeRequests(), name)
+		require.Equal(t, []string{strings.Replace(row.want, "}", `,"noKeys":true}`, 1)}, *saved, name)
 	}
 }
 
@@ -67,19 +76,13 @@ func TestTwoTabsLoseNothing(t *testing.T) {
 	open := func() (*apptest.Page, *course.Model, func()) {
 		page, list := apptest.New(t), &course.Model{}
 		page.Window.Stored = func(key string) string { return storage[key] }
+		page.Window.Store = func(key, value string) bool {
+			storage[key] = value
+			return true
+		}
 		m := settings.New(page.Window, page.Appearance, page.Session, list)
 		m.Load(storage[settings.Key], false)
-		return page, list, func() {
-			m.Save()
-			for _, request := range page.Window.TakeRequests() {
-				switch r := request.(type) {
-				case browser.SaveSettings:
-					storage[settings.Key] = r.Value
-				case browser.SaveProgress:
-					storage[settings.ProgressKey] = r.Value
-				}
-			}
-		}
+		return page, list, func() { m.Save() }
 	}
 	storage[settings.Key] = `{"version":1,"speed":10,"step":"event","lessons":"a:1/9 b:1/9"}`
 	one, listOne, saveOne := open()

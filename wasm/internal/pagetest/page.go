@@ -13,9 +13,9 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/settings"
 	"glassraft/web"
 )
 
@@ -158,16 +158,8 @@ func MarkedChoice(m *app.Model) (session.Choice, bool) {
 	return m.Session.Choices()[i], true
 }
 
-// SettingsOf empties the queue of browser requests, and returns the last settings that they would save, or "".
-func SettingsOf(m *app.Model) string {
-	last := ""
-	for _, e := range m.Window.TakeRequests() {
-		if k, is := e.(browser.SaveSettings); is {
-			last = k.Value
-		}
-	}
-	return last
-}
+// SettingsOf returns the stored settings, or "".
+func SettingsOf(m *app.Model) string { return m.Window.Read(settings.Key) }
 
 // NewCluster starts a cluster from the dialog.
 func NewCluster(t require.TestingT, m *app.Model, nodes int) {

@@ -13,6 +13,17 @@ import (
 	"glassraft/wasm/app/navigation"
 )
 
+// withStorage returns a window with a storage that takes the settings and the progress.
+func withStorage(w browser.Window) browser.Window {
+	stored := map[string]string{}
+	w.Stored = func(key string) string { return stored[key] }
+	w.Store = func(key, value string) bool {
+		stored[key] = value
+		return true
+	}
+	return w
+}
+
 // StartedWith returns a page that has started with the given saved settings and URL fragment. It autosaves its runs.
 func StartedWith(t *testing.T, settings, fragment string) *app.Model {
 	t.Helper()
@@ -21,7 +32,7 @@ func StartedWith(t *testing.T, settings, fragment string) *app.Model {
 	m.Course.Lessons = slices.Clone(CourseLessons)
 	m.Appearance.ReducedMotion = true
 	require.NoError(t, m.Update(app.Start{
-		Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }},
+		Window: withStorage(browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }}),
 		Visit:  navigation.Visit{Settings: settings, Fragment: fragment, ReducedMotion: true},
 	}))
 	return m
@@ -43,7 +54,7 @@ func Leading(t testing.TB) *app.Model {
 func Started(t *testing.T) *app.Model {
 	t.Helper()
 	m := Page(t, 3)
-	require.NoError(t, m.Update(app.Start{Window: browser.Window{TabID: "a", Clock: func() int64 { return 0 }}}))
+	require.NoError(t, m.Update(app.Start{Window: withStorage(browser.Window{TabID: "a", Clock: func() int64 { return 0 }})}))
 	return m
 }
 

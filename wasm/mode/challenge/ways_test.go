@@ -37,7 +37,7 @@ func TestALessonEndsInItsChallengeAndThePathGoesOn(t *testing.T) {
 		require.NoError(t, m.Move(move))
 	}
 	require.EqualError(t, m.Move("campaign 1"), "no challenge is waiting for a move")
-	require.Contains(t, m.Window.TakeRequests(), browser.SaveProgress{Value: m.Course.EncodeAchievements()})
+	require.Contains(t, m.Window.Read(settings.ProgressKey), ":solved:")
 	require.Equal(t, 1, m.Course.Totals().Challenges)
 	state := m.DescribeChallenge(m.ChallengeState()).(map[string]any)
 	require.Equal(t, true, state["solved"])

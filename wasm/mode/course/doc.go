@@ -44,8 +44,8 @@
 //   - LESSON:task: they have reached the goals of its task.
 //   - challenge.NAME:solved:MOVES: they have solved the challenge in this number of moves; the lowest number counts.
 //
-// Achievements are never removed, even if this release doesn't recognise them. Before a browser tab writes, it reads
-// what is stored and merges it with its own changes, so two tabs lose neither progress nor settings.
+// Achievements are never removed, even if this release doesn't recognise them. Model holds only a copy of the progress,
+// which package settings keeps up to date with the storage.
 //
 // When a lesson is renamed or merged into another (see web/course.txt), its progress carries over to the new lesson. If
 // the old lesson was finished, the new lesson is finished too. If it was only started, the new lesson opens at the

@@ -60,6 +60,12 @@ func encodeProgress(progress map[string]Progress) string {
 	return strings.Join(words, " ")
 }
 
+// ReplaceProgress is like DecodeProgress, but first forgets the steps in all lessons.
+func (m *Model) ReplaceProgress(text string) {
+	m.progress = nil
+	m.DecodeProgress(text)
+}
+
 // DecodeProgress reads the text of EncodeProgress, and ignores what it cannot read.
 func (m *Model) DecodeProgress(text string) {
 	for _, word := range strings.Fields(text) {

@@ -31,9 +31,9 @@ func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 		return
 	}
 	mode.linkedStep = 0
-	m.course.RecordVisit(p.Lesson)
 	if step != last {
 		m.recordStep(step, step > last, readStored(p.Lesson))
+		m.course.RecordVisit(p.Lesson)
 	}
 	if p.Cursor() == p.Len() {
 		m.course.RecordRead(p.Lesson)

@@ -1,9 +1,6 @@
 package lesson
 
-import (
-	"glassraft/wasm/app/settings"
-	"glassraft/wasm/mode/course"
-)
+import "glassraft/wasm/mode/course"
 
 // This file scores a quiz of the course. Package course keeps the attempts.
 
@@ -18,9 +15,7 @@ func (m *Model) HasFinalVerdict(step int) bool {
 // recordVerdict records the verdict for the question at a step, if the lesson is a quiz and the question has no final
 // verdict yet.
 func (m *Model) recordVerdict(step int, v course.Verdict) {
-	// RecordVerdict also checks for a final verdict, but checking here avoids reading the browser's storage.
-	if m.IsQuiz() && !m.HasFinalVerdict(step) {
-		m.mergeOtherTabs()
+	if m.IsQuiz() {
 		m.course.RecordVerdict(m.Player().Lesson, m.Player().StepNames()[step-1], v)
 	}
 }
@@ -59,12 +54,8 @@ func (m *Model) goBackTo(cursor int) error {
 // retakeQuiz opens the quiz at its first step, without any answers.
 func (m *Model) retakeQuiz() error {
 	quiz := m.Player().Lesson
-	m.mergeOtherTabs()
 	m.course.StartAttempt(quiz)
 	err := m.OpenAt(course.Place{Name: quiz, Link: true})
 	m.Mode().focusAt = m.Player().Cursor()
 	return err
 }
-
-// mergeOtherTabs merges in the attempts and verdicts that other browser tabs have stored.
-func (m *Model) mergeOtherTabs() { m.course.MergeAchievements(m.window.Read(settings.ProgressKey)) }
