@@ -12,7 +12,7 @@ import (
 
 // An update that runs a long script is split into time slices, so that the browser stays responsive (see app.Pending).
 // Until it ends, the update is pending: nothing is redrawn, web/src/pending.js shows a progress dialog, and other
-// messages wait.
+// messages wait. Typing in the editor and leaving the page stop it instead, because what waits is not stored yet.
 
 const (
 	firstSliceTime = 400 * time.Millisecond // long enough that the dialog doesn't flash for a short script
@@ -34,6 +34,7 @@ func (p *page) updateModel(msg app.Msg) {
 		return
 	}
 	p.pending = update
+	p.watchLeaving()
 	host.Call("showPending", p.onSlice)
 }
 
@@ -49,6 +50,15 @@ func (p *page) runSlice(args []js.Value) {
 func (p *page) finishPending() {
 	for p.pending != nil {
 		p.continuePending(func() bool { return false })
+	}
+}
+
+// stopPending stops the pending update, if there is one, and runs the updates queued behind it. Those that pause are
+// stopped too.
+func (p *page) stopPending() {
+	for p.pending != nil {
+		p.pending.Stop()
+		p.continuePending(lateAfter(0))
 	}
 }
 

@@ -49,24 +49,18 @@ func TestALongScriptIsStoppedOrFinishedByACall(t *testing.T) {
 
 func TestTypingGoesOnDuringALongPreview(t *testing.T) {
 	field, stop := query(testID("script-input")), query(testID("pending-stop"))
-	text := "glassraft 1\nlog-level none\nadd-nodes 5 voters=(1,2,3,4,5)\nrun for 3600s\nsay A"
 	p := openPage(t)
-	p.menu("lesson-new")
-	p.focus(testID("script-input"))
-	evaluate[any](p, "window.now = Date.now(), Date.now = () => now, 0") // The preview does not give up.
+	text := startLongPreview(p)
 	defer evaluate[any](p, "Date.now = () => now += 1000, 0")
-	evaluate[any](p, racingClock+", 0")
-	evaluate[string](p, field+".value = "+quoted(t, text))
-	p.keys("n")
-	p.waitWithoutClock(stop)
 	p.keys(" hour")
-	require.Equal(t, text+"n hour", evaluate[string](p, field+".value"))
+	require.Equal(t, text+" hour", evaluate[string](p, field+".value"))
 
-	evaluate[any](p, "window.firstStop = "+stop+", 0") // The new text gets a preview of its own.
+	p.waitWithoutClock(stop) // The new text gets a preview of its own.
+	evaluate[any](p, "window.firstStop = "+stop+", 0")
 	p.keys(kb.Escape)
 	require.False(t, evaluate[bool](p, `firstStop.closest("dialog").open`))
 	p.waitWithoutClock("!firstStop.isConnected")
-	require.Equal(t, text+"n hour", evaluate[string](p, field+".value"))
+	require.Equal(t, text+" hour", evaluate[string](p, field+".value"))
 }
 
 // waitWithoutClock is like WaitUntil, which the racing clock would end at once.
