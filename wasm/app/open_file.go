@@ -22,18 +22,26 @@ func (m *Model) openFile(name string, content []byte) error {
 	return m.Navigation.OpenFile(name, content)
 }
 
-// presentDraft loads the editor's text if the editor is on screen, or if the text is a later version of the open lesson.
-// If the text may be either that or another lesson, a notice says that the presentation leaves it out.
+// presentDraft presents the user's latest text if loadEdits finds it. If another draft may be a later version of what is
+// presented, a notice says so.
 func (m *Model) presentDraft() error {
+	if err := m.loadEdits(); err != nil {
+		return err
+	}
+	if d := m.Share.OmittedDraft(); d.ID != "" {
+		m.Notices.Show("What you are presenting differs from your latest draft.", notice.NewButton("Back to your text", action.OpenDraft, d.ID))
+	}
+	return nil
+}
+
+// loadEdits loads the editor's text if the editor is on screen, or if the text is a revision of the open lesson.
+func (m *Model) loadEdits() error {
 	p, e := m.Lessons.Player(), &m.Editor
-	hasEdits := p.HasLesson() && m.Share.OmitsEdits()
+	hasEdits := p.HasLesson() && p.IsFromEditor && e.HasHiddenDraft() && e.Text != p.Text()
 	switch {
 	case e.Open && (m.Panels.Tab == panels.TabScript || p.HasLesson() && e.Changed):
-	case hasEdits && p.IsFromEditor && editor.IsRevision(p.Text(), e.Text):
+	case hasEdits && (editor.IsRevision(p.Text(), e.Text) || e.LaterVersion(p.Text()).Text == e.Text):
 		e.Resume(e.Text)
-	case hasEdits:
-		m.Notices.Show("This lesson differs from the text in your editor.", notice.NewButton("Back to your text", action.ResumeDraft, ""))
-		return nil
 	default:
 		return nil
 	}

@@ -39,12 +39,16 @@ func drawChallengeShareDialog(b *ui.Builder, m *app.Model) {
 // unless the player is the challenge's author.
 func sharesResult(m *app.Model) bool {
 	hasResult := ui.IsEnabled(m, action.SaveResult) && m.Challenges.Attempt().Count > 0
-	return hasResult && !m.Author.PlaysDraft() && !m.Challenges.HasPrivateText()
+	return hasResult && !m.Author.PlaysDraft() && !m.Challenges.HasPrivateText() && !m.Share.OmitsEdits()
 }
 
 // drawChallengeShareHeader draws the Share dialog's title, and the player's result if that comes first.
 func drawChallengeShareHeader(b *ui.Builder, m *app.Model) {
 	switch _, isAsking := m.Share.Question(); {
+	case m.Share.OmitsEdits():
+		b.DialogHeader("A link to this challenge", "It contains the challenge on the screen, without your later changes in the editor.")
+		b.Text("card", "share.edited", "button", say.Text("Share the edited text instead"),
+			"type", "button", "data-act", string(action.Share), "data-arg", share.Edited, "data-testid", "share-edited")
 	case sharesResult(m):
 		b.DialogHeader("Hand in your result", "")
 		drawOwnResult(b, "card", "card.result", m)

@@ -1,0 +1,154 @@
+package editor_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/dialogs/share"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/scene"
+	"glassraft/web"
+)
+
+const (
+	firstVersion  = "glassraft 1\ntitle Quorums\nadd-nodes 3 voters=(1,2,3)\nsay One.\ncampaign 1\nsay Two.\n"
+	secondVersion = "glassraft 1\ntitle Majorities\nadd-nodes 3 voters=(1,2,3)\nsay One.\ncampaign 1\nsay Two.\nsay Three.\n"
+)
+
+// reviseElsewhere edits the newest draft in another tab, and closes that tab.
+func reviseElsewhere(t *testing.T, b *pagetest.Browser, text string) {
+	y := b.Open(t, "", "")
+	y.Act(action.ResumeDraft)
+	typeIn(y, text)
+	y.Close()
+}
+
+func TestPresentAndShareUseADraftThatAnotherTabHasEdited(t *testing.T) {
+	t.Parallel()
+	for _, isLoaded := range []bool{false, true} {
+		for _, isNotified := range []bool{false, true} {
+			for _, id := range []action.ID{action.TogglePresenting, action.Share} {
+				x := writing(t, pagetest.NewBrowser(), firstVersion)
+				if isLoaded {
+					x.Act(action.LoadDraft)
+				}
+				reviseElsewhere(t, x.Browser, secondVersion)
+				if isNotified {
+					x.Browser.Notify()
+				}
+				x.Act(id)
+				if id == action.Share && isLoaded {
+					require.Contains(t, scenetest.Words(x.Model, ""), "without your later changes")
+					x.Act(action.Share, share.Edited)
+				}
+				require.Equal(t, secondVersion, x.Lessons.Player().Text(), "%s, loaded: %t, notified: %t", id, isLoaded, isNotified)
+				require.Equal(t, []string{secondVersion}, textsOf(x))
+			}
+		}
+	}
+}
+
+func TestASavedRunOfAnEarlierVersionSaysSo(t *testing.T) {
+	t.Parallel()
+	x := writing(t, pagetest.NewBrowser(), firstVersion)
+	x.Act(action.LoadDraft)
+	require.NoError(t, x.Do("crash 2"))
+	x.Close()
+	reviseElsewhere(t, x.Browser, secondVersion)
+
+	y := x.Browser.Open(t, "", "")
+	y.Act(action.OpenSavedRun, x.Run)
+	y.Act(action.ReturnToScript)
+	y.Act(action.Share)
+	require.Contains(t, scenetest.Words(y.Model, ""), "without your later changes")
+	y.Act(action.CloseDialog)
+	y.Act(action.TogglePresenting)
+	require.Contains(t, y.Notices.Current.Text, "differs")
+	y.Send(app.Act(y.Notices.Current.Buttons[0].Act))
+	require.Equal(t, secondVersion, y.Editor.Text)
+}
+
+func TestAnotherLessonIsNoLaterVersion(t *testing.T) {
+	t.Parallel()
+	x := writing(t, pagetest.NewBrowser(), firstVersion)
+	x.Act(action.LoadDraft)
+	writing(t, x.Browser, secondVersion)
+	x.Browser.Notify()
+	x.Act(action.TogglePresenting)
+	require.Equal(t, firstVersion, x.Lessons.Player().Text())
+	require.Empty(t, x.Notices.Current.Text)
+}
+
+func TestSharingAChallengeMentionsItsLaterVersion(t *testing.T) {
+	t.Parallel()
+	x := writing(t, pagetest.NewBrowser(), web.ChallengeTemplate)
+	x.Act(action.LoadDraft)
+	later := web.ChallengeTemplate + "# later\n"
+	reviseElsewhere(t, x.Browser, later)
+	x.Act(action.Share)
+	require.Contains(t, scenetest.Words(x.Model, ""), "without your later changes")
+	x.Act(action.Share, share.Edited)
+	require.Equal(t, later, x.Challenges.Source().Text)
+	require.NotContains(t, scenetest.Words(x.Model, ""), "without your later changes")
+}
+
+func TestSharingALaterVersionWithAnErrorShowsTheError(t *testing.T) {
+	t.Parallel()
+	x := writing(t, pagetest.NewBrowser(), firstVersion)
+	x.Act(action.LoadDraft)
+	reviseElsewhere(t, x.Browser, firstVersion+"sya Three.\n")
+	x.Act(action.Share)
+	x.Act(action.Share, share.Edited)
+	require.False(t, x.Dialogs.IsOpen())
+	require.Equal(t, 7, x.Editor.ErrorLine)
+}
+
+func TestAReopenedTabShowsTheNewestVersion(t *testing.T) {
+	t.Parallel()
+	reopen := func(x *pagetest.Tab) *pagetest.Tab {
+		again := x.Browser.Open(t, "", "")
+		again.Send(app.RestoreDraft{Draft: x.Draft})
+		return again
+	}
+	x := writing(t, pagetest.NewBrowser(), firstVersion)
+	x.Close()
+	reviseElsewhere(t, x.Browser, secondVersion)
+	x = reopen(x)
+	require.Equal(t, secondVersion, x.Editor.Text)
+	require.Equal(t, []string{secondVersion}, textsOf(x))
+
+	x.Browser.Room = 1
+	typeIn(x, secondVersion+"say Four.\n")
+	x.Close()
+	require.Equal(t, secondVersion+"say Four.\n", reopen(x).Editor.Text, "the stored version is older")
+}
+
+func TestAKeystrokeInAnOutdatedTextFieldKeepsBothVersions(t *testing.T) {
+	t.Parallel()
+	x := writing(t, pagetest.NewBrowser(), firstVersion)
+	reviseElsewhere(t, x.Browser, firstVersion+"say Three.\n")
+	x.Browser.Notify()
+	typeIn(x, firstVersion+"#")
+	require.Equal(t, []string{firstVersion + "#", firstVersion + "say Three.\n"}, textsOf(x))
+}
+
+func TestSavedRunsTellsVersionsOfADraftApart(t *testing.T) {
+	t.Parallel()
+	b := pagetest.NewBrowser()
+	writing(t, b, firstVersion)
+	writing(t, b, web.Template)
+	x := writing(t, b, strings.Replace(firstVersion, "say Two.", "say Two, and a few words more than a row has room for.", 1))
+	x.Act(action.ListSavedRuns)
+	var about []string
+	for _, row := range x.Editor.Rows() {
+		about = append(about, scenetest.TextIn(scene.Draw(x.Model), "kept."+row.ID+".about"))
+	}
+	require.Regexp(t, `^version 2 of 2, with “say Two, and a few .*”, draft of 6 lines`, about[0])
+	require.NotContains(t, about[1], "version")
+	require.Contains(t, about[2], "version 1 of 2, with “say Two.”, draft of 6 lines")
+}
