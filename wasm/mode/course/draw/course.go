@@ -101,6 +101,9 @@ func drawCourseHead(b *ui.Builder, m *app.Model, page string, path course.Path) 
 // drawCourseBack draws the button that closes the course page.
 func drawCourseBack(b *ui.Builder, m *app.Model, head string) {
 	back, special := backLabels[m.Navigation.CoveredMode()]
+	if course.ParseLink(m.Session.Mode().Bookmark().Link).IsLookUp {
+		back = say.Text("Back to the answer")
+	}
 	if m.Editor.Open {
 		back, special = say.Text("Back to the editor"), true
 	}
