@@ -53,6 +53,9 @@ type Item struct {
 	ChallengeSolved bool // they have solved the challenge at the end of the lesson
 
 	Score Score // the result of their current attempt at a quiz; zero until that attempt has ended
+	// IsRetaken means that they are in the middle of another attempt at a quiz. It is then not Done, and Open counts
+	// the questions that are left in this attempt.
+	IsRetaken bool
 }
 
 // Started reports whether the reader has ever opened the lesson.
@@ -73,6 +76,8 @@ func (m *Model) items() []Item {
 		_, item.ChallengeSolved = m.SolvedIn(l.Challenge)
 		if m.hasEndedAttempt(l.Name) {
 			item.Score = m.Score(l.Name)
+		} else if m.attempt(l.Name) > 1 {
+			item.IsRetaken, item.Done, item.Open = true, false, m.questionsWithoutVerdict(l.Name)
 		}
 	}
 	return items

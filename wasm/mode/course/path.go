@@ -83,7 +83,7 @@ func (m *Model) Path() Path {
 		}
 		p.Lessons = append(p.Lessons, l)
 	}
-	inProgress := slices.DeleteFunc(slices.Clone(all), func(l Item) bool { return l.Name != m.Latest || l.Read })
+	inProgress := slices.DeleteFunc(slices.Clone(all), func(l Item) bool { return l.Name != m.Latest || l.Read && !l.IsRetaken })
 	// Prefer the lesson in progress, and then the rest of the path. Only then return to lessons of the path that were
 	// skipped or have unanswered questions. The remaining lessons of the course come last.
 	for _, l := range slices.Concat(inProgress, p.Lessons[afterLastRead:], p.Lessons, all) {

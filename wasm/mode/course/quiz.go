@@ -118,6 +118,10 @@ func (m *Model) Score(quiz string) (s Score) {
 // every verdict is final.
 func (m *Model) hasEndedAttempt(quiz string) bool {
 	r, opened := m.ProgressIn(quiz)
-	isOpen := func(q Miss) bool { return !q.Verdict.IsFinal() }
-	return m.hasAttempt(quiz) && (opened && r.Step == r.Steps || !slices.ContainsFunc(m.Score(quiz).Missed, isOpen))
+	return m.hasAttempt(quiz) && (opened && r.Step == r.Steps || m.questionsWithoutVerdict(quiz) == 0)
+}
+
+// questionsWithoutVerdict returns how many questions have no final verdict in the current attempt. It parses the quiz.
+func (m *Model) questionsWithoutVerdict(quiz string) int {
+	return len(slices.DeleteFunc(m.Score(quiz).Missed, func(q Miss) bool { return q.Verdict.IsFinal() }))
 }
