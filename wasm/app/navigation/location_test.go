@@ -82,16 +82,6 @@ func TestARunAtRestOpensWithItsSituation(t *testing.T) {
 	}
 }
 
-func TestAReloadSaysThatItEndedTheRandomFaults(t *testing.T) {
-	t.Parallel()
-	for span, want := range map[string]string{"100ms": "random faults have ended", "2s": "as you left it"} {
-		x := pagetest.NewBrowser().Open(t, "", "")
-		require.NoError(t, x.Do("hostility rough for=1s"))
-		require.NoError(t, x.Do("run for "+span))
-		require.Contains(t, x.Reload().Notices.Current.Text, want)
-	}
-}
-
 func TestBackToAChallengeKeepsItsLaterMoves(t *testing.T) {
 	t.Parallel()
 	x := pagetest.NewBrowser().Open(t, "", "", pagetest.WithoutMotion)

@@ -1,0 +1,29 @@
+package session
+
+import (
+	"cmp"
+
+	"glassraft/core/schedule"
+	"glassraft/core/script"
+)
+
+// ChosenSchedule returns the settings of the user's last hostility command. Calm weather is the zero Weather.
+func (m *Model) ChosenSchedule() schedule.Options {
+	o := m.runner.Weather()
+	if o.Weather.Hostility == schedule.Calm {
+		o.Weather = schedule.Weather{}
+	}
+	return o
+}
+
+// RestoreSchedule puts a result of ChosenSchedule back into effect.
+func (m *Model) RestoreSchedule(o schedule.Options) error {
+	if o == m.ChosenSchedule() {
+		return nil
+	}
+	w := o.Weather
+	// The time may be over while repairs are still due. A duration of 0 would select the default.
+	left := cmp.Or(w.Until-m.Frame.Now, -1)
+	_, err := m.Command(script.SetWeather{Hostility: w.Hostility, Seed: w.Seed, For: left, KeepsLinks: w.KeepsLinks, CompactAfter: o.CompactAfter})
+	return err
+}
