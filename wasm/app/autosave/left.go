@@ -77,7 +77,7 @@ func (m *Model) onLeftRunStored(e Entry, problem Problem) {
 	}
 	if m.leftIndex(e.ID) < 0 {
 		record, err := e.Read()
-		if err != nil || !record.IsWork() || record.IsEarlier { // An earlier release's run is still stored.
+		if err != nil || !record.IsWork() {
 			return
 		}
 		m.startWaiting(e, record)
