@@ -236,8 +236,9 @@ func TestAScriptMustExpectItsFaults(t *testing.T) {
 		panicked:                              "case.txt:7: S1 panics",
 		panicked + "expect any.panic != none": "",
 		led + "expect term = 2":               "case.txt:6: ",
-		led + "crash 1\n----\nnothing\n":      "but the script states\nnothing",
-		"glassraft 1\n":                       "no events",
+		led + "crash 1\n----\nnothing\n":      "the output differs\n  - nothing",
+		led + "challenge Crash S1.\nreach It is down | not S1.up\nallow crash 1\n": "add a solution",
+		"glassraft 1\n": "no events",
 	} {
 		path := filepath.Join(t.TempDir(), "case.txt")
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))

@@ -1,11 +1,12 @@
 package clustertest
 
 import (
+	"strings"
 	"sync"
 	"testing"
 
-	"glassraft/core/internal/machine"
 	"glassraft/core/internal/stack"
+	"glassraft/core/verdict"
 )
 
 // testState is shared by all the clusters of one test.
@@ -31,33 +32,38 @@ func (c *Cluster) fatalf(format string, args ...any) {
 	c.t.Fatalf(format, args...)
 }
 
-// finishTest runs when the test ends. It fails the test if the checks can't be trusted. It logs which checks were
-// incomplete and, if the test has failed, a report of the run. If the failure came from another cluster, it logs nothing.
+// finishTest runs when the test ends. It fails the test unless the run's verdict is a pass. It logs which checks were
+// off and, if the test has failed, a report of the run. If the failure came from another cluster, it logs nothing.
 // If it came from the test's own code, every cluster reports, because any of them may be the cause.
 func (c *Cluster) finishTest() {
 	c.t.Helper()
 	if c.test.clusterFailed && !c.hasFailed {
 		return
 	}
-	// Fail if the state machine rejected every write. A test may send invalid requests on purpose, so this applies only
-	// if it uses simulated clients.
-	if err := c.machine.CheckAccepted(); err != nil && len(c.cluster().Clients()) > 0 {
-		c.markFailed()
-		c.t.Errorf("nothing was tested: %v; the clients of add-clients send only key-value commands", err)
-		return
-	}
-	for _, gap := range c.incompleteChecks() {
+	for _, gap := range c.unaskedChecks() {
 		c.t.Log("note: " + gap)
 	}
 	c.noticeDirectCall()
-	switch {
-	case c.directCall != nil: // The report would be misleading, because it can't include the direct call.
+	if c.directCall != nil { // The report would be misleading, because it can't include the direct call.
 		c.markFailed()
 		c.t.Errorf("%v", c.directCall)
-	case c.t.Failed() || stack.IsPanicking():
+		return
+	}
+	if c.ranToItsEnd() {
+		c.fail("", c.verdict.Failures(nil))
+	}
+	if c.t.Failed() || stack.IsPanicking() {
 		c.t.Log(c.report())
-	case c.machine.SnapshotsDiffer():
+	}
+}
+
+func (c *Cluster) ranToItsEnd() bool { return !c.t.Failed() && !c.t.Skipped() && !stack.IsPanicking() }
+
+// fail fails the test for each failure. name is that of the script, or "".
+func (c *Cluster) fail(name string, failures []verdict.Failure) {
+	c.t.Helper()
+	for _, f := range failures {
 		c.markFailed()
-		c.t.Errorf("%s", machine.NeedsState("Machine.State"))
+		c.t.Errorf("%s", strings.TrimSpace(f.In(name)))
 	}
 }

@@ -39,9 +39,9 @@ func (c *Cluster) report() string {
 		events = append(events, run.Event(id))
 	}
 	slices.Reverse(events)
-	shown, caveat := pagelink.Replay(run.Config(), events, c.machine != nil)
+	shown, caveat := pagelink.Replay(run.Config(), events, c.hasOwnMachine)
 	looksHealthy := hasProblem && !showsIn(f, shown) || !hasProblem && c.failedOnAnswer
-	if c.machine != nil && looksHealthy {
+	if c.hasOwnMachine && looksHealthy {
 		return b.String() + "There is no link, because the page can't show this fault without your state machine."
 	}
 	where, fits := pagelink.Describe(shown)

@@ -43,7 +43,7 @@ func (c *Cluster) ask(request core.Event) fsm.Response {
 	handle := c.Do(request)
 	c.finishStep(request, c.runUntil("an answer", handle.Done))
 	result := handle.Result()
-	isInvalid := c.machine == nil && result.Response.Status == fsm.StatusError
+	isInvalid := !c.hasOwnMachine && result.Response.Status == fsm.StatusError
 	if result.Outcome != core.Answered || isInvalid {
 		c.fatalf("%v: %v%s", request, result, c.whyDropped(request, result))
 	}

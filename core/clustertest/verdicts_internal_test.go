@@ -68,7 +68,35 @@ func TestWrongMachinesFail(t *testing.T) {
 			}
 		})
 	}
-	require.Equal(t, fsm.StatusError, NewOf(t, 1, Machine{New: newPicky}).Write(1, "invalid on purpose").Status)
+	c := NewOf(t, 1, Machine{New: newPicky})
+	require.Equal(t, fsm.StatusError, c.Write(1, "invalid on purpose").Status)
+	c.Play("expect S1.answer != ok")
+}
+
+func TestARepeatedRequestDoesNotSwitchOffTheModel(t *testing.T) {
+	t.Parallel()
+	model := porcupine.Model{
+		Init: func() any { return 1 },
+		Step: func(state, _, output any) (bool, any) { return state.(int) < 4, state.(int) + 1 },
+	}
+	requireFailure(t, "violates Linearizability", func(t testing.TB) {
+		c := NewOf(t, 3, Machine{New: newCounter, Model: model})
+		for _, request := range []string{"@a/1 count", "@a/1 count", "count", "count"} {
+			c.Write(1, request)
+		}
+	})
+}
+
+func TestChecksThatEndEarlyFailTheTestThatAsksForThem(t *testing.T) {
+	t.Parallel()
+	requireFailure(t, "single steps ended early.*remove that option", func(t testing.TB) {
+		New(t, 3, "check-steps=true", "break=vote-not-persisted")
+	})
+	requireFailure(t, "a new cluster was forced.*without Model and Retries", func(t testing.TB) {
+		c := NewOf(t, 3, Machine{New: newCounter, Retries: true})
+		c.Crash(1)
+		c.Play("force-new-cluster 1")
+	})
 }
 
 func TestLinksMayBeThatWayAlready(t *testing.T) {
@@ -185,7 +213,7 @@ func TestSnapshotsThatDifferNeedState(t *testing.T) {
 		c.Write(1, "count")
 		c.Write(1, "count")
 	}
-	requireFailure(t, "set Machine.State", test)
+	requireFailure(t, "set .*Machine.State", test)
 	m.State = func(m fsm.StateMachine) string { return fmt.Sprint(m.(*stamped).count) }
 	test(t)
 }

@@ -73,7 +73,7 @@ package find
 //   - witness.go and shrink.go minimise a run by replaying it with fewer events. shrink_plan.go defines plans,
 //     shrink_failure.go defines symptoms, and the other shrink_*.go files implement individual strategies. script.go
 //     turns the result into a script, and script_shorten.go combines the script's commands.
-//   - never.go searches and shrinks for a Go test. never_watch.go detects conditions that could never have held.
+//   - never.go searches and shrinks for a Go test. verdict.go says whether finding nothing is a pass.
 //   - machine_*.go test a user's state machine on a single node, and report the bugs that core/internal/machine finds.
 //   - explore.go and challenge.go are the exhaustive searches. explore_state.go and challenge_state.go decide which
 //     states are equal. challenge_dead_end.go finds the move with which a player lost a challenge.

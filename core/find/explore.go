@@ -40,6 +40,8 @@ type Explored struct {
 	Gap Gap
 	// StepGap counts the states in which the single-step checks were off or had ended early; see Result.StepGaps.
 	StepGap Gap
+
+	unjudged Gap // the states in which a condition couldn't be checked
 }
 
 // statesMax limits the number of states, to keep Explore within a few gigabytes of memory. Reaching it
@@ -70,13 +72,16 @@ func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress fu
 	}
 	x.tree = []searchNode{{parent: -1}}
 	x.visited[first.digest()] = struct{}{}
+	x.hasPanic = first.hasPanickedNode()
 	result := Explored{States: 1}
+	first.recovery.isDue = true
 	if goal(first.Run) {
 		result.Witness = x.witness(0)
 	}
 	x.gap.add(checksKey(first.Run))
 	x.stepGap.add(stepsKey(first.Run))
-	result.Gap, result.StepGap = x.gap, x.stepGap
+	x.unjudged.addError(first.checkJudged())
+	result.Gap, result.StepGap, result.unjudged = x.gap, x.stepGap, x.unjudged
 	from := 0
 	for result.Depth < depthMax && !result.All && result.Witness == nil {
 		to := len(x.tree)
@@ -89,7 +94,7 @@ func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress fu
 		}
 		from = to
 		result.States, result.All = len(x.tree), len(x.tree) == to
-		result.Gap, result.StepGap, result.HasPanic = x.gap, x.stepGap, x.hasPanic
+		result.Gap, result.StepGap, result.unjudged, result.HasPanic = x.gap, x.stepGap, x.unjudged, x.hasPanic
 		if !result.All {
 			result.Depth++
 		}
@@ -110,6 +115,7 @@ type explorer struct {
 	visited  map[uint64]struct{} // the digests of all states in tree
 	gap      Gap
 	stepGap  Gap
+	unjudged Gap
 	hasPanic bool
 }
 
@@ -121,6 +127,7 @@ type transition struct {
 	panics      bool
 	checks      string // the result of checksKey
 	steps       string // the result of stepsKey
+	unjudged    error  // the result of Run.checkJudged
 }
 
 // expand adds the successors of the states in tree[from:to]. It returns the index of the first new state
@@ -145,6 +152,7 @@ func (x *explorer) expand(ctx context.Context, from, to int) int {
 				x.tree = append(x.tree, searchNode{int32(from + i), n.event})
 				x.gap.add(n.checks)
 				x.stepGap.add(n.steps)
+				x.unjudged.addError(n.unjudged)
 				if n.reachesGoal {
 					return len(x.tree) - 1
 				}
@@ -187,7 +195,7 @@ func (x *explorer) successors(at int) []transition {
 		if r.do(e) == nil {
 			r.recovery.isDue = true // Any state can be the end of a run, so the recovery check applies.
 			reaches := x.goal(r.Run)
-			list = append(list, transition{e, r.digest(), reaches, r.hasJustPanicked(), checksKey(r.Run), stepsKey(r.Run)})
+			list = append(list, transition{e, r.digest(), reaches, r.hasJustPanicked(), checksKey(r.Run), stepsKey(r.Run), r.checkJudged()})
 		}
 	}
 	return list

@@ -5,7 +5,6 @@ import "glassraft/core/internal/machine"
 // These keys of Coverage count the runs in which a check of a state machine was off or incomplete.
 const (
 	machineMissing         = "machine missing"
-	machineModelUnused     = "machine model-unused"
 	machineUncompared      = "machine uncompared"
 	machineSnapshotsDiffer = "machine snapshots-differ"
 	machineUnjudged        = "machine unjudged"
@@ -17,11 +16,10 @@ const (
 
 var machineGapReasons = []struct{ key, reason string }{
 	{machineMissing, "World.State, World.Model and World.Retries were not used: World.Machine is not set"},
-	{machineModelUnused, "World.Model was not used: the state machine is an *fsm.KV, which has a built-in model; wrap it in a type of your own to use yours"},
 	{machineUncompared, "the replicas' states could not be compared, only their answers: snapshots were missing; set World.State to compare them"},
-	{machineSnapshotsDiffer, machine.NeedsState("World.State")},
-	{machineUnjudged, "the answers were judged only in part: the log had a request that is not in World.Requests, one that its client had given up, " +
-		"or a retry although World.Retries is not set"},
+	{machineSnapshotsDiffer, machine.ErrNeedsState.Error()},
+	{machineUnjudged, "the answers were judged only in part: the log had a request that is not in World.Requests, " +
+		"or many repeated requests although World.Retries is not set"},
 	{machineReadUnjudged, "World.Model did not judge a read through ReadIndex: that takes a method Get of the state machine"},
 	{machineReadUnlisted, `World.Model did not judge a read through ReadIndex: World.Requests have no "get KEY" for its key`},
 	{machineNoRetry, "no request was retried: set World.Retries if the state machine has sessions"},
@@ -48,7 +46,6 @@ func (w World) addGaps(c Coverage, r *Run) {
 	}
 	gaps := m.Gaps()
 	for key, is := range map[string]bool{
-		machineModelUnused:     hasModel && !m.JudgesAnswers(),
 		machineUncompared:      gaps.Uncompared,
 		machineSnapshotsDiffer: m.SnapshotsDiffer(),
 		machineUnjudged:        gaps.Unjudged,

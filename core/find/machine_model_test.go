@@ -98,13 +98,14 @@ func TestNeverSaysWhenItSkipsTheModel(t *testing.T) {
 	for name, row := range map[string]struct {
 		change func(*find.World)
 		note   string
+		fails  bool
 	}{
-		"nothing is skipped":    {func(*find.World) {}, ""},
-		"the key-value store":   {func(w *find.World) { w.Machine = func() fsm.StateMachine { return fsm.NewKV() } }, "World.Model was not used"},
-		"a read of another key": {func(w *find.World) { w.Requests = []string{"get y"} }, unjudgedRead},
+		"nothing is skipped":    {func(*find.World) {}, "", false},
+		"the key-value store":   {func(w *find.World) { w.Machine = func() fsm.StateMachine { return fsm.NewKV() } }, "", false},
+		"a read of another key": {func(w *find.World) { w.Requests = []string{"get y"} }, unjudgedRead, false},
 		"no method Get": {func(w *find.World) {
 			w.Machine = func() fsm.StateMachine { return struct{ fsm.StateMachine }{fsm.NewKV()} }
-		}, unjudgedRead},
+		}, unjudgedRead, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, test := storeWorld(false), &listener{T: t}
@@ -112,7 +113,7 @@ func TestNeverSaysWhenItSkipsTheModel(t *testing.T) {
 			calm(&w)
 			row.change(&w)
 			find.Never(test, w, 1, failure)
-			require.Empty(t, test.errors)
+			require.Equal(t, row.fails, test.errors != "", test.errors)
 			require.Contains(t, test.logs, row.note)
 			require.Equal(t, row.note != "", strings.Contains(test.logs, "note: in "), test.logs)
 		})
@@ -135,21 +136,18 @@ func TestNeverAgainLogsItsGaps(t *testing.T) {
 	require.Empty(t, test.logs)
 	find.NeverAgain(test, lockWorld(""), text)
 	require.Contains(t, test.logs, "note: Linearizability and Exactly Once for retried requests were not checked")
-	find.NeverAgain(test, lockWorld("", withModel), text+"read 1 x\nstabilize\n")
-	require.Contains(t, test.logs, "note: World.Model did not judge a read")
-	find.NeverAgain(test, lockWorld("omits a field", withState), text+"expect term > 9\n")
-	require.Contains(t, test.logs, "note: the checks of the state machine ended early")
 	require.Empty(t, test.errors)
+	require.Contains(t, againErrors(t, lockWorld("", withModel), text+"read 1 x\nstabilize\n"), "give the state machine a method Get")
+	require.Contains(t, againErrors(t, lockWorld("omits a field", withState), text+"expect term > 9\n"), "violates Snapshot Restore")
 }
 
 // A machine may know nothing of sessions, so only World.Retries makes a repeated request a retry.
-func TestAModelWithoutRetriesJudgesNoRetry(t *testing.T) {
+func TestOnlyRetriesDemandsTheFirstAnswerAgain(t *testing.T) {
 	t.Parallel()
 	const text = singleLeader + "propose 1 @u1/1 lock a\npropose 1 @u1/1 lock a\nstabilize\n"
 	test := &listener{T: t}
 	find.NeverAgain(test, lockWorld("no sessions", withModel), text)
 	require.Empty(t, test.errors)
-	require.Contains(t, test.logs, "a retry although World.Retries is not set")
 	find.NeverAgain(test, lockWorld("no sessions", withModel, withRetries), text)
 	require.Contains(t, test.errors, "A retry doesn't get the first answer again")
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/internal/machine"
 	"glassraft/core/internal/session"
 	"glassraft/core/say/english"
@@ -87,12 +88,21 @@ func (l *workload) check(t T, c script.Condition) error {
 			found, english.Count(len(l.inputs), "request"), onNewLines(panicStack(l.run)), text)
 	case err != nil:
 		return err
+	case bugKindOf(l.run) != bugKind{} && slices.ContainsFunc(c.Properties(), isMachineProperty):
+		return fmt.Errorf("%v was not checked to the end on a single node, because of another bug; find it with \"not safe\": %s", c, describeFailure(l.run))
 	case bugKindOf(l.run) != bugKind{}:
 		t.Logf("note: the checks on a single node ended at a fault that the condition doesn't cover: %s", describeFailure(l.run))
 	case l.sequence == nil && l.run.machine.CheckAccepted() != nil:
 		return fmt.Errorf("nothing was tested: %w; list valid requests in World.Requests", l.run.machine.CheckAccepted())
+	case c.AboutSafety() && l.run.machine.Gaps().Unjudged:
+		return fmt.Errorf("on a single node, %w", l.run.machine.CheckJudged())
 	}
 	return nil
+}
+
+// isMachineProperty reports whether the checks of a user's state machine look for violations of a property.
+func isMachineProperty(p check.Property) bool {
+	return slices.Contains([]check.Property{check.Linearizability, check.ExactlyOnce, check.Determinism, check.SnapshotRestore}, p)
 }
 
 // play sends requests until enough have been sent, the goal is reached or the node is down.

@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
+	"glassraft/core/internal/machine"
 	"glassraft/core/internal/pagelink"
 	"glassraft/core/say/english"
 	"glassraft/core/script"
@@ -37,15 +38,15 @@ type T interface {
 // Never also fails the test if nothing was tested:
 //
 //   - The world is invalid, runs is less than 1, or the test's context ends before the search does.
-//   - The condition can never hold, names a node that no run had, or uses a value(KEY) that the state machine can't
-//     supply.
-//   - The state machine rejects every request.
-//   - World.Machine is not set, although State, Model or Retries is, or although every request in Requests and Begin
-//     is invalid for the built-in store.
+//   - The condition has a constant comparison, or uses a value(KEY) that the state machine can't supply.
+//   - The state machine rejects every request, or a request in Requests or Begin is malformed for the built-in store.
+//   - World.Machine is not set, although State, Model or Retries is.
 //   - The condition is about safety, snapshots of the same index differ, and World.State is not set.
 //   - The condition has violated(P), and the world doesn't check the property P at all. The error names the field to
 //     set: World.Model for the Linearizability of your own state machine, World.Machine for Determinism and Snapshot
 //     Restore, and World.Config.CheckSteps for a single-step rule. The condition "not safe" needs none of them.
+//   - None of the runs could be judged. A run can't be judged if the condition can't be checked in it or names a node
+//     that it lacks, if World.Model can't judge its answers, or if it ends at a known bug of etcd/raft.
 //
 // The test's log shows the coverage of the runs, after any error. If nothing was found, it also shows Coverage.Depth,
 // which warns if the runs tested almost nothing. Notes in the log say which checks were off or inconclusive. In
@@ -57,13 +58,15 @@ func Never(t T, w World, runs int, condition string) {
 		t.Errorf("%s: %v", condition, err)
 		return
 	}
-	watched := watchedCondition{condition: c}
-	if err := cmp.Or(watched.checkPossible(), w.Validate(), w.checkProperties(w.Config, c.Properties()), w.checkRequests(w.Config, w.Begin), w.checkMachine()); err != nil {
+	if err = cmp.Or(w.Validate(), w.checkMachine()); err == nil {
+		err = cmp.Or(w.CheckCondition(c), w.checkRequests())
+	}
+	if err != nil {
 		t.Errorf("%v", err)
 		return
 	}
 	var failures failedRuns
-	search := Search{World: w, Goals: []Goal{failures.recording(watched.goal())}, Runs: runs}
+	search := Search{World: w, Goals: []Goal{failures.recording(When(c))}, Runs: runs}
 	result, err := search.Run(t.Context(), Result{})
 	if machineFailure(err) != nil {
 		seed := uint64(result.Done) + 1 // All runs before the one that failed are done.
@@ -80,8 +83,6 @@ func Never(t T, w World, runs int, condition string) {
 		w.reportFound(t, result.Found[0], c, &failures)
 	} else if result.Runs < runs {
 		t.Errorf("the search ended after %d of %s: %v", result.Runs, english.Count(runs, "run"), t.Context().Err())
-	} else if err := watched.checkTested(); err != nil {
-		t.Errorf("%v", err)
 	} else if !w.reportOtherFailure(t, result, c, &failures) {
 		return
 	}
@@ -89,22 +90,24 @@ func Never(t T, w World, runs int, condition string) {
 }
 
 // reportOtherFailure follows a search in which the condition never held. It fails the test for a bug that shows on a
-// single node, or else for a panic, or else for snapshots that differ. It reports whether the runs' coverage is relevant.
+// single node, or else for a panic, or else if too little was checked. It reports whether the runs' coverage is relevant.
 func (w World) reportOtherFailure(t T, result Result, c script.Condition, failures *failedRuns) (coverageMatters bool) {
 	t.Helper()
-	snapshotsDiffer := result.Coverage[machineSnapshotsDiffer] > 0
+	unchecked := result.Verdict(c)
 	if w.Machine != nil {
 		differ, err := w.exerciseMachine(t, c, result)
 		if err != nil {
 			t.Errorf("%v", err)
 			return false
 		}
-		snapshotsDiffer = snapshotsDiffer || differ
+		if differ && c.AboutSafety() {
+			unchecked = machine.ErrNeedsState
+		}
 	}
 	if orPanic, panicsCount := OrPanic(c); panicsCount && result.Panicked.Seed != 0 {
 		w.reportFound(t, result.Panicked, orPanic, failures)
-	} else if snapshotsDiffer && c.AboutSafety() {
-		t.Errorf("%v", errNeedsState)
+	} else if unchecked != nil {
+		t.Errorf("%v: %v", c, unchecked)
 	}
 	return true
 }
@@ -117,9 +120,6 @@ func (w World) logResult(t T, result Result, c script.Condition) {
 		depth = cmp.Or(result.Coverage.Depth(), shallowWarning+"the runs ended as soon as they were set up\n")
 	}
 	t.Logf("%s with %s\n%v%s", english.Count(result.Runs, "run"), english.Count(result.Events, "event"), result.Coverage, depth)
-	for _, warning := range c.Fixed() {
-		t.Logf("note: %s", warning)
-	}
 	gaps := result.Gaps()
 	if c.AboutSteps() && result.Found[0].Seed == 0 {
 		gaps = append(gaps, result.StepGaps()...)
@@ -174,6 +174,7 @@ func (w World) logLink(t T, text string, c script.Condition) {
 	if err != nil {
 		return
 	}
+	cutQuietPhase(file)
 	cutCondition(file)
 	played, err := history.NewOf(file.Config, w.Machine, func() core.Observer { return check.New() })
 	if err != nil {

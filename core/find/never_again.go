@@ -13,7 +13,7 @@ import (
 	"glassraft/core/internal/machine"
 	"glassraft/core/internal/stack"
 	"glassraft/core/script"
-	"glassraft/fsm"
+	"glassraft/core/verdict"
 )
 
 // NeverAgain plays a script that Never has printed, with the world's Machine, State, Model and Retries. It fails the
@@ -27,15 +27,16 @@ import (
 //
 // Like Never, it logs which checks were off or incomplete, and fails the test if it can't tell whether the bug is there:
 //
-//   - The condition could not have held.
+//   - The condition can't be checked, has a constant comparison, or names a node that the script lacks.
 //   - One of the final expect commands has violated(P), and the world doesn't check the property P at all.
 //   - The script expects a wrong answer after a retried request, and World.Retries is not set.
-//   - World.State is not set, although the script's say line compares states, or although the condition is about safety
-//     and snapshots of the same index differ.
-//   - World.Machine is not set, although State, Model or Retries is, or although every request in the script is invalid
-//     for the built-in store.
+//   - World.State is not set, although the script's say line compares states, or although snapshots of the same index
+//     differ.
+//   - World.Machine is not set, although State, Model or Retries is.
+//   - World.Model can't judge an answer, or the state machine rejects every request. If it rejects only some, the first
+//     is logged, because rejecting it may be the fix.
 //
-// Otherwise it only logs the first request that the state machine rejects, because rejecting it may be the fix.
+// As under "glassraft play", the script also fails for a violation, a panic or a malformed request that it doesn't expect.
 func NeverAgain(t T, w World, text string) {
 	t.Helper()
 	file, err := script.Parse(unindented(text))
@@ -46,10 +47,17 @@ func NeverAgain(t T, w World, text string) {
 		t.Errorf("%v", err)
 		return
 	}
+	cutQuietPhase(file)
+	whole := *file
+	whole.Commands = slices.Clone(file.Commands)
 	stated, properties := cutCondition(file)
 	c := mustParse(anyFailure)
 	if stated.Stated() {
 		c, _ = OrPanic(stated)
+	}
+	if err := c.CheckVaries(); err != nil {
+		t.Errorf("%v", err)
+		return
 	}
 	if len(file.Commands) == 0 {
 		t.Errorf("the script has no commands to play")
@@ -63,49 +71,75 @@ func NeverAgain(t T, w World, text string) {
 		phrase, has := machineFailurePhrases[p]
 		return has && strings.Contains(text, phrase)
 	})
-	watched := watchedCondition{condition: c}
-	if err := cmp.Or(watched.checkPossible(), w.checkProperties(file.Config, properties)); err != nil {
-		t.Errorf("%v", err)
-		return
-	}
 	if stated.Stated() && strings.Contains(text, strings.TrimSpace(titleLine(stated))) {
 		if skipped := removeImpossibleCommands(w.machine(), file); skipped != nil {
 			t.Logf("note: the run no longer goes as in the script, so impossible commands were skipped, first %v", skipped)
 		}
 	}
 	w.Requests = nil // Check all of the script's requests against the model, even those that aren't in Requests.
-	var events []core.Event
-	goal := watched.goal()
-	r, reached, err := playUntilGoal(w.machine(), file, func(r *Run) bool {
-		events = append(events, r.Event)
-		return goal(r)
-	}, triesFinal)
-	unchecked := cmp.Or(watched.checkTested(), w.checkRequests(file.Config, events))
+	r, reached, err := playUntilGoal(w.machine(), file, When(c), triesFinal)
 	switch {
 	case reached:
 		failure := cmp.Or(describeFailure(r), r.stuck().Reason) + onNewLines(panicStack(r))
 		t.Errorf("%v at event %d of the script. %s", c, r.Cluster.Events(), failure)
+		return
 	case err != nil:
 		t.Errorf("%v%s", err, onNewLines(stack.In(err)))
-	case r.Cluster.Events() == 0:
-		t.Errorf("the script has no events to play")
-	case unchecked != nil:
-		t.Errorf("%v", unchecked)
-	case w.lacksRetries(r, properties):
-		t.Errorf("the script's bug shows in a retried request, which is not checked: set World.Retries")
-	case w.Machine != nil && w.State == nil && strings.Contains(text, statePhrase):
-		t.Errorf("the script's bug shows in the replicas' states, which are not compared: set World.State")
-	case r.machine.SnapshotsDiffer() && c.AboutSafety():
-		t.Errorf("%v", errNeedsState)
-	default:
-		played := Result{Runs: 1, Coverage: Coverage{}}
-		w.addGaps(played.Coverage, r)
-		addRecoveryGap(played.Coverage, r)
-		for _, gap := range append(played.Gaps(), played.RecoveryGaps()...) {
-			t.Logf("note: %s", gap.Reason)
-		}
-		w.logRejection(t, file, r)
+		return
 	}
+	if err := cmp.Or(w.checkShowsBug(r, text, properties), r.checkJudged(), w.checkScript(&whole)); err != nil {
+		t.Errorf("%v", err)
+		return
+	}
+	played := Result{Runs: 1, Coverage: Coverage{}}
+	w.addGaps(played.Coverage, r)
+	addRecoveryGap(played.Coverage, r)
+	for _, gap := range append(played.Gaps(), played.RecoveryGaps()...) {
+		t.Logf("note: %s", gap.Reason)
+	}
+	if request, response, found := r.machine.FirstRejected(); found {
+		t.Logf("note: the state machine rejected the request %q with %v", request, response)
+	}
+}
+
+// checkShowsBug returns an error if the run of a script lacks a check that could show its bug. text is the script, and
+// expected holds the properties that its last lines name.
+func (w World) checkShowsBug(r *Run, text string, expected []check.Property) error {
+	switch {
+	case r.Cluster.Events() == 0:
+		return errors.New("the script has no events to play")
+	case w.lacksRetries(r, expected):
+		return errors.New("the script's bug shows in a retried request, which is not checked: set World.Retries")
+	case w.Machine != nil && w.State == nil && strings.Contains(text, statePhrase):
+		return errors.New("the script's bug shows in the replicas' states, which are not compared: set World.State")
+	}
+	for _, p := range expected {
+		if err := r.conditionInput(&query{}, false).CheckProperty(p); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkScript plays a script with all its expect commands, and returns its first failure. Commands that fail don't count,
+// because those that describe a bug must fail once it is fixed.
+func (w World) checkScript(file *script.File) error {
+	h, err := history.NewOf(file.Config, w.Machine, func() core.Observer { return check.New() })
+	if err != nil {
+		return err
+	}
+	runner := newSilentRunner(h, file)
+	judged := verdict.NewScript(runner, file, w.machine())
+	runner.Run()
+	failures := judged.Failures(nil)
+	if len(failures) == 0 {
+		return nil
+	}
+	text := failures[0].In("")
+	if w.Machine == nil && len(runner.Malformed()) > 0 {
+		text += machineAdvice
+	}
+	return errors.New(strings.TrimSpace(text))
 }
 
 // lacksRetries reports whether a script's run has a retry, and expects a violation that only World.Retries would find
@@ -137,24 +171,6 @@ func removeImpossibleCommands(spec *machine.Spec, file *script.File) (first erro
 	return first
 }
 
-// logRejection logs a note if the state machine rejected a request in a script's run.
-func (w World) logRejection(t T, file *script.File, r *Run) {
-	t.Helper()
-	hint := ""
-	if w.Machine == nil && file.Config.Machine == core.MachineKV {
-		// Only a run with World.Machine records the responses, so play the script again with fsm.KV as World.Machine.
-		builtIn := World{Machine: func() fsm.StateMachine { return fsm.NewKV() }}
-		r, _, _ = playUntilGoal(builtIn.machine(), file, func(*Run) bool { return false }, 1)
-		hint = "; World.Machine is not set"
-	}
-	if r == nil {
-		return
-	}
-	if request, response, found := r.machine.FirstRejected(); found {
-		t.Logf("note: the state machine rejected the request %q with %v%s", request, response, hint)
-	}
-}
-
 // machineFailurePhrases are in the say lines of the scripts that Never prints for a failure of Get or Apply. Such a
 // script expects a violation of the phrase's property, but needs neither Model nor Retries to show it.
 var machineFailurePhrases = map[check.Property]string{
@@ -172,17 +188,19 @@ func unindented(text string) string {
 	return strings.TrimRight(strings.ReplaceAll(text[len(indent):], "\n"+indent, "\n"), " \t")
 }
 
+// cutQuietPhase removes the commands that writeQuietPhase has added to a script.
+func cutQuietPhase(file *script.File) {
+	if n := len(file.Commands); n >= 2 {
+		if _, is := file.Commands[n-2].Action.(script.Quiet); is {
+			file.Commands = file.Commands[:n-2]
+		}
+	}
+}
+
 // cutCondition removes the commands that describe the failure: those at the end of a script, and those that expect a
 // panic or a violation on the way. It returns the condition of the last expect command, if the script ends with one, and
 // the properties that the expect commands at its end name.
 func cutCondition(file *script.File) (c script.Condition, properties []check.Property) {
-	isQuiet := func(command script.Command) bool {
-		_, is := command.Action.(script.Quiet)
-		return is
-	}
-	if n := len(file.Commands); n >= 2 && isQuiet(file.Commands[n-2]) { // Remove what writeQuietPhase added.
-		file.Commands = file.Commands[:n-2]
-	}
 	last := len(file.Commands) - 1
 	for i, command := range slices.Backward(file.Commands) {
 		expect, is := command.Action.(script.Expect)

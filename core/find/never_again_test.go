@@ -167,7 +167,7 @@ func TestNeverAgainAsksForTheFieldThatFoundTheBug(t *testing.T) {
 	}{
 		"silent, omits a field": {[]func(*find.World){withState}, nil, "set World.State"},
 		"no sessions":           {[]func(*find.World){withRetries}, nil, "set World.Retries"},
-		"executes a retry":      {[]func(*find.World){withRetries, withModel}, []func(*find.World){withModel}, "set World.Retries"},
+		"executes a retry":      {[]func(*find.World){withRetries, withModel}, []func(*find.World){withModel}, "The model doesn't allow"},
 	} {
 		t.Run(quirk, func(t *testing.T) {
 			t.Parallel()

@@ -1,6 +1,8 @@
 package find
 
 import (
+	"slices"
+
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/find/internal/knownfault"
@@ -47,8 +49,18 @@ func mustParse(text string) script.Condition {
 	return c
 }
 
-// hasJustPanicked reports whether a node panicked in the run's latest event.
-func (r *Run) hasJustPanicked() bool { return r.Effects.First(core.KindNodePanicked) != nil }
+// hasJustPanicked reports whether a node panicked in the run's latest event. A run that continues from World.Begin has no
+// such event at first, so it then reports whether a node is down after a panic.
+func (r *Run) hasJustPanicked() bool {
+	if r.Event == nil {
+		return r.hasPanickedNode()
+	}
+	return r.Effects.First(core.KindNodePanicked) != nil
+}
+
+func (r *Run) hasPanickedNode() bool {
+	return slices.ContainsFunc(r.Cluster.Nodes(), func(n *core.Node) bool { return n.DownReason() != "" })
+}
 
 // panicsExamined is the key of Coverage that counts the runs with a panic that were considered for Result.Panicked. It
 // leaves out those that ended at a known fault that is always a panic, which have their own keys.

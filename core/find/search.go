@@ -251,8 +251,11 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 		covered.observe(r)
 		checkGoals(r, false)
 		o.cancelled = ctx.Err() != nil
-		return !o.cancelled && known == "" && (left > 0 || len(s.Goals) == 0)
+		return !o.cancelled && known == "" && r.unreadable == nil && (left > 0 || len(s.Goals) == 0)
 	})
+	if o.err == nil {
+		o.err = last.unreadable
+	}
 	if o.err != nil || o.cancelled {
 		return o
 	}
@@ -273,6 +276,8 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	addRecoveryGap(o.coverage, last)
 	if known != "" {
 		o.coverage[known.CoverageKey()] = 1
+	} else {
+		addUnjudged(o.coverage, last)
 	}
 	if o.coverage[effectKey(core.NodePanicked{})] > 0 && !known.IsPanic() {
 		o.coverage[panicsExamined] = 1

@@ -89,9 +89,9 @@ func TestNeverDoesNotPassWithoutLooking(t *testing.T) {
 		{0, "leaders = 1", "0 runs (legal: 1 or more)"},
 		{-1, "leaders = 1", "-1 runs (legal: 1 or more)"},
 		{1, "term < 0", "can never hold: nothing is less than 0"},
-		{1, "not safe and any.up = false", "any means the nodes that are up"},
+		{1, "S3.term > 1000 or term < 0", "term < 0 can never hold"},
 		{1, "not safe = safe or term < 0", "both sides are the same"},
-		{1, "not safe or S20.role = leader", "no run had S20"},
+		{1, "not safe or S20.role = leader", "no run could be judged: there is no S20"},
 	} {
 		test := &listener{T: t}
 		find.Never(test, find.Usual(), row.runs, row.condition)
@@ -99,10 +99,6 @@ func TestNeverDoesNotPassWithoutLooking(t *testing.T) {
 	}
 
 	test := &listener{T: t}
-	find.Never(test, find.Usual(), 1, "S3.term > 1000 or term < 0")
-	require.Empty(t, test.errors)
-	require.Contains(t, test.logs, "note: term < 0 can never hold")
-
 	find.Never(cancelled{test}, find.Usual(), 5, "leaders = 1")
 	require.Contains(t, test.errors, "ended after 0 of 5 runs: context canceled")
 }
@@ -112,7 +108,7 @@ func TestNeverAgainDoesNotPassWithoutLooking(t *testing.T) {
 	for text, want := range map[string]string{
 		"glassraft 1\nsay Nothing happens.\n": "no events",
 		singleLeader + "expect term < 0\n":    "can never hold",
-		singleLeader + "expect S2.term = 1\n": "no run had S2",
+		singleLeader + "expect S2.term = 1\n": "there is no S2",
 	} {
 		test := &listener{T: t}
 		find.NeverAgain(test, find.Usual(), text)

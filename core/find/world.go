@@ -66,14 +66,17 @@ type World struct {
 	// its call and its return. No other orders are tried. The model's Partition and DescribeState are used if you
 	// set them.
 	//
-	// Result.Gaps counts the runs in which the model was skipped, wholly or in part. That happens in these cases:
+	// Without Retries, the machine may either skip or execute a request whose sequence number it has seen. A *fsm.KV is
+	// checked against its built-in model too.
 	//
-	//   - Machine is not set. State and Retries need it too. Never and NeverAgain fail in this case.
-	//   - The machine is a *fsm.KV, which has a built-in model. Wrap it in a struct to use your own.
+	// Result.Gaps counts the runs in which the model was skipped, wholly or in part. Never and NeverAgain fail if no run
+	// could be judged. The model is skipped in these cases:
+	//
+	//   - Machine is not set. State and Retries need it too.
 	//   - A ReadIndex read can't be checked, because the machine has no Get method or Requests lacks "get KEY". If both
 	//     are missing, the reads are skipped without a gap.
-	//   - The log has a request that is not in Requests, a request that its client has abandoned, or a retry although
-	//     Retries is not set. The model is then skipped for the rest of the run.
+	//   - The log has a request that is not in Requests, or so many repeated requests that the answers no longer show
+	//     which of them took effect. The model is then skipped for the rest of the run.
 	Model porcupine.Model
 	// Retries sends Requests in sessions, such as "@u1/3 request" (see fsm.Sessions), and sends some of them again. A
 	// retry must get the same answer as the first attempt, and is not passed to Model. As with Model, the machines get

@@ -110,6 +110,9 @@ func (w World) withInitialRun() (World, error) {
 	}
 	var err error
 	w.initial, err = replay(w.Config, w.machine(), w.Begin)
+	if err == nil {
+		_, err = w.initial.Cluster.Clone() // It fails if a state machine can't take a snapshot.
+	}
 	return w, err
 }
 

@@ -69,7 +69,7 @@ func TestNoSeedHidesThatTheWinnerMatters(t *testing.T) {
 	}
 }
 
-// A search saves itself the other winners for "recovers", and must not reuse that verdict for "recovery".
+// A search saves itself the other winners for "not recovers", and must not reuse that verdict for other conditions.
 func TestASearchTriesOtherWinnersForTheWholeOutcome(t *testing.T) {
 	t.Parallel()
 	h, checker := play(t, untilVerdict(t, "winner-decides"))
@@ -79,7 +79,9 @@ func TestASearchTriesOtherWinnersForTheWholeOutcome(t *testing.T) {
 		require.NoError(t, err)
 		return find.When(c)(run)
 	}
-	require.True(t, holds("recovers"))
+	require.False(t, holds("not recovers"))
+	require.False(t, holds("recovers"))
+	require.True(t, holds("recovery = not-promised"))
 	require.False(t, holds("recovery = works"))
 }
 

@@ -23,8 +23,8 @@ import "glassraft/core/internal/condition"
 //	S1.log = [1 1 2] or not any.value(x) = "5 apples"
 //
 // The prefix before the dot selects nodes. "leader" is the leader with the highest term. With "every", the comparison
-// must hold for all nodes that are up, and with "any", for at least one of them. (every.panic and any.panic also
-// include the nodes that are down.) If both sides have such a quantifier, the left one is the outer one: any.commit >=
+// must hold for all nodes that are up, and with "any", for at least one of them. (For panic, for up, and for role
+// compared with down, they also include the nodes that are down.) If both sides have such a quantifier, the left one is the outer one: any.commit >=
 // every.last means that some node's commit index is at least the last index of every node, and every.log = every.log
 // means that all logs are equal.
 //
@@ -33,6 +33,10 @@ import "glassraft/core/internal/condition"
 // no applied index, and only a leader has match indexes. So while S1 is down, "S1.applied != 3" is false, but "not
 // S1.applied = 3" is true. In contrast, none is an ordinary value, such as the vote of a node that has not voted, or
 // the value of a key that is not set.
+//
+// Some comparisons can't be checked: recovers if Raft doesn't promise a recovery, violated(P) if the run doesn't check
+// the property P, and value(KEY) if the state machine can't supply it. If the result of a condition depends on such a
+// comparison, neither the condition nor its negation holds.
 //
 // A Condition has a String method, whose result ParseCondition parses back. It also implements encoding.TextMarshaler and
 // encoding.TextUnmarshaler, so it can be saved, for example with encoding/json.

@@ -35,10 +35,12 @@ func (r *Runner) checkAnswers(line int, ask Ask) error {
 			continue
 		}
 		s := r.situation()
-		switch {
-		case c.Right && !c.So.Holds(s):
+		switch holds, unchecked := c.So.Check(s); {
+		case unchecked != nil:
+			return wrong("the answer %q: %v", c.Text, unchecked)
+		case c.Right && !holds:
 			return wrong("the right answer %q: %s", c.Text, c.So.Explain(s))
-		case !c.Right && c.So.Holds(s):
+		case !c.Right && holds:
 			return wrong("the wrong answer %q is right: %v", c.Text, c.So)
 		}
 	}

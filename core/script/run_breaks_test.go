@@ -345,7 +345,7 @@ func TestBreakThatNeverShowsIsNoted(t *testing.T) {
 	for config, want := range map[string][]script.Note{
 		"config seed=1 break=snapshot-not-reported": nil,
 		"config seed=1 break=snapshot-not-reported report-snapshots=false": {
-			{Line: 2, Text: "break=snapshot-not-reported changes nothing: with report-snapshots=false no snapshot is ever reported; remove one of the two"},
+			{Line: 2, Text: "break=snapshot-not-reported changes nothing: with report-snapshots=false no snapshot is ever reported; remove one of the two", Fails: true},
 		},
 	} {
 		file, err := script.Parse("glassraft 1\n" + config + "\nadd-nodes 1 voters=(1)\n")

@@ -238,7 +238,7 @@ func TestCuresForFaultsThatCostProgress(t *testing.T) {
 	for _, row := range []struct{ file, old, cure, works string }{
 		{"removed-voter-has-longest-log.txt", "propose-conf-change 1 r1", handOverAndRemove, "leader = S2"},
 		{"removed-leader-restarts.txt", "propose-conf-change 1 r1", handOverAndRemove, "leader = S2"},
-		{"removed-leader-restarts.txt", "crash 1\nrestart 1\n", "", "S2.voters = [2] and recovers"},
+		{"removed-leader-restarts.txt", "crash 1\nrestart 1\n", "", "S2.voters = [2] and recovery != stuck"},
 		{"promoted-learner-has-longest-log.txt", "run for 10s", "run for 10s\nrestart 1\nrun for 10s", "leader != none"},
 		{"learner-with-later-term.txt", version, version + "config checkquorum=true\n", "S3.value(x) = 1"},
 		{"learner-with-later-term.txt", version, version + "config prevote=true\n", "S3.value(x) = 1"},

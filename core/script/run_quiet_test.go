@@ -24,7 +24,9 @@ func TestScriptsAskAboutRecovery(t *testing.T) {
 		{healthy, "expect recovers and recovery = works and leader = none", "", false},
 		{healthy, "quiet majority", "the cluster works again\n", false},
 		{healthy + "quiet majority\n", "expect up = 2 and leader.value(quiet) != none", "", false},
-		{wiped, "expect recovers", "recovery is not promised: a disk was wiped or restored, or a new cluster was forced\n", false},
+		{wiped, "expect recovers", "compare recovery with not-promised or stuck\n", true},
+		{wiped, "expect not recovers", "compare recovery with not-promised or stuck\n", true},
+		{wiped, "expect recovery != stuck", "recovery is not promised: a disk was wiped or restored, or a new cluster was forced\n", false},
 		{wiped, "expect recovery = works", "or a new cluster was forced\n", true},
 		{stuck, "expect recovers", "recovers is false: S1 has still not answered a read after 12 s without faults" +
 			" (known fault: A read waits at the last voter; new reads and writes succeed)\n", true},

@@ -5,35 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/core/check"
 	"glassraft/core/script"
 )
-
-// Violations must be reported even if the script doesn't ask about them.
-func TestViolationsThatNobodyAskedAbout(t *testing.T) {
-	t.Parallel()
-	const wiped = "glassraft 1\nlog-level none\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\npropose 1 set x 1\nstabilize\n" +
-		"crash 1\nwipe-disk 1\nrestart 1\ncampaign 1\nstabilize\nread 1 x\nstabilize\n"
-	for text, want := range map[string][]check.Property{
-		wiped:                       {check.DurableCommit, check.Linearizability},
-		wiped + "expect not safe\n": nil,
-		wiped + "expect S1.value(safe) = none or S1.up = false\n":        {check.DurableCommit, check.Linearizability},
-		wiped + "expect S1.up and not (violated(Election Safety) > 0)\n": nil,
-		wiped + "expect S1.up\n":     {check.DurableCommit, check.Linearizability},
-		"glassraft 1\nadd-nodes 1\n": nil,
-	} {
-		file, err := script.Parse(text)
-		require.NoError(t, err)
-		runner, err := script.NewRunner(file)
-		require.NoError(t, err)
-		runner.Run()
-		var got []check.Property
-		for _, v := range runner.Unasked() {
-			got = append(got, v.Property)
-		}
-		require.Equal(t, want, got, text)
-	}
-}
 
 // Some mistakes of word processors and people leave a valid script that does something else.
 func TestNotesAboutWhatIsProbablyMeant(t *testing.T) {

@@ -60,7 +60,7 @@ func TestOutputsWithEscapeCodesAreCompared(t *testing.T) {
 func TestWhatPlayPrintsPlaysAgain(t *testing.T) {
 	t.Parallel()
 	const text = "glassraft 1\r\nadd-nodes 1 voters=(1)\r\ncampaign 1\r\nstabilize\r\npropose 1 \x1b[32mgreen\r\nsay \x1b\r\n  \x1b\r\n" +
-		"propose 1 set x \\\r\n  \"\\x1b\\u009b\"\r\nstabilize\r\nread 1 x\r\nstabilize\r\nexpect S1.value(x) = \"\x1b\u009b\""
+		"stabilize\r\nexpect S1.answer != ok\r\npropose 1 set x \\\r\n  \"\\x1b\\u009b\"\r\nstabilize\r\nread 1 x\r\nstabilize\r\nexpect S1.value(x) = \"\x1b\u009b\""
 	first := printed(t, "play", written(t, text))
 	require.Contains(t, first, `propose 1 "\x1b[32mgreen"`)
 	require.Equal(t, first, printed(t, "play", written(t, first)))

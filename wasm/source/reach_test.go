@@ -46,10 +46,13 @@ func TestReachScriptsDoWhatTheySay(t *testing.T) {
 			runner, err := script.NewRunner(file)
 			require.NoError(t, err)
 			runner.Mute()
+			runner.RecordProblems()
 			for outcome, more := runner.Step(); more; outcome, more = runner.Step() {
 				require.NoError(t, outcome.Err, "%v", outcome.Command.Action)
 			}
-			require.Empty(t, runner.Unasked())
+			for _, problem := range runner.Unexpected() {
+				require.True(t, problem.IsPanic(), problem)
+			}
 		})
 	}
 }

@@ -119,7 +119,7 @@ func TestConditions(t *testing.T) {
 		{"a transfer of leadership", []string{"S1.transferee = S3", "S2.transferee = none", "S5.transferee = none", "any.transferee != none"}, []string{"S1.transferee = none", "S4.transferee = none", "S4.transferee != none"}},
 		{"what a leader knows of others", []string{"S1.match(S3) = 4", "S1.next(S2) = 6", "S1.progress(S2) = probe", "S1.progress(S3) = replicate", "S1.progress(S5) = snapshot", "S1.inflight(S3) = 2"}, []string{"S1.match(S4) = 0", "S1.match(S4) != 0", "S3.match(S1) = 0", "S3.match(S1) != 0"}},
 		{"every", []string{"every.term >= 2", "every.term < 7", "every.commit >= 1"}, []string{"every.term = 3", "every.term != 2", "every.ready"}},
-		{"any", []string{"any.term = 2", "any.votes = 2", "any.paused"}, []string{"any.term = 7", "any.role = down"}},
+		{"any", []string{"any.term = 2", "any.votes = 2", "any.paused", "any.role = down"}, []string{"any.term = 7"}},
 		{"the leader", []string{"leader.term = 3", "leader.commit >= every.commit", "leader.last = 5"}, []string{"leader.term = 2", "every.commit >= leader.commit"}},
 		{"every on the left, any on the right", []string{"every.commit >= any.commit", "every.term >= any.last-term"}, []string{"every.log = every.log", "any.log = every.log", "every.term = any.commit"}},
 		{"a node that is not there", []string{"not S9.term = 0"}, []string{"S9.term = 0", "S9.term != 0", "S9.up", "S1.term > S9.term", "S1.term != S9.term"}},

@@ -6,7 +6,7 @@ import (
 	"glassraft/core"
 )
 
-// Fixed returns a warning for each comparison whose result is constant, or nearly so, with the reason:
+// Fixed returns a sentence for each comparison whose result is constant, with the reason:
 // "safe = safe can never fail: both sides are the same". S1.term >= 0 is not one of them: a comparison
 // with a missing value is false, so it fails if there is no S1.
 func (c Condition) Fixed() []string { return c.root.constantWarnings(false) }
@@ -24,28 +24,12 @@ func (e expression) constantWarnings(negated bool) []string {
 	return list
 }
 
-// NeverHolds reports whether the condition is false in every cluster because of its constant comparisons.
-func (c Condition) NeverHolds() bool { return c.root.isAlways(false) }
-
-// isAlways reports whether the expression's constant comparisons force it to have the given result.
-func (e expression) isAlways(result bool) bool {
-	switch e.connective {
-	case connectiveNone:
-		truth, _ := e.comparison.constancy()
-		if result {
-			return truth == alwaysTrue
-		}
-		return truth == neverTrue
-	case connectiveNot:
-		return e.parts[0].isAlways(!result)
+// CheckVaries returns an error if the condition has a constant comparison, which tests nothing.
+func (c Condition) CheckVaries() error {
+	if fixed := c.Fixed(); len(fixed) > 0 {
+		return fmt.Errorf("%s; correct or remove this comparison", fixed[0])
 	}
-	oneDecides := result == (e.connective == connectiveOr)
-	for _, part := range e.parts {
-		if part.isAlways(result) == oneDecides {
-			return oneDecides
-		}
-	}
-	return !oneDecides
+	return nil
 }
 
 // constancy classifies a comparison by whether its result can vary.
@@ -55,16 +39,13 @@ const (
 	varies constancy = iota
 	neverTrue
 	alwaysTrue
-	trueIfAnyUp // false only in a cluster in which no node is up
 )
 
-// describe returns the constancy as a phrase for a warning. Under a negation, as in "not any.up = false",
+// describe returns the constancy as a phrase for a warning. Under a negation, as in "not term < 0",
 // it says "always true" or "always false", because "never fails" would seem to refer to the whole
 // condition.
 func (c constancy) describe(negated bool) string {
 	switch {
-	case c == trueIfAnyUp:
-		return "is false only if no node is up"
 	case c == alwaysTrue && negated:
 		return "is always true"
 	case c == alwaysTrue:
@@ -84,10 +65,7 @@ func (c comparison) constancy() (constancy, string) {
 	case !holds:
 		return neverTrue, why // A comparison with a missing value is false, too, so this one can never hold.
 	case c.left.selector.kind == noNode:
-		// Subjects of the cluster are never missing, except "recovers" and "recovery" if Situation.Recovery is nil.
-		return alwaysTrue, why
-	case c.left.isQuantified() && (c.left.subject.word == "up" || c.left.subject.word == "role"):
-		return trueIfAnyUp, why
+		return alwaysTrue, why // Subjects of the cluster are never missing.
 	}
 	return varies, ""
 }
@@ -110,11 +88,6 @@ func (c comparison) constantIfDefined() (holds bool, why string) {
 		return equal, "both sides are the same"
 	case right.subject != nil:
 		return false, ""
-	case quantified && left.subject.word == "up":
-		up := right.value.number == 1
-		return up == equal, fmt.Sprintf("%v means the nodes that are up (up = 3 counts them)", left.selector)
-	case quantified && left.subject.word == "role" && right.value.word == "down":
-		return !equal, fmt.Sprintf("%v means the nodes that are up (up = 3 counts them)", left.selector)
 	case left.selector.kind == leaderNode && left.subject.word == "up":
 		return (right.value.number == 1) == equal, "a node that leads is up"
 	case left.selector.kind == leaderNode && left.subject.word == "role":

@@ -11,15 +11,8 @@ import (
 
 func TestConditionsThatCheckNothing(t *testing.T) {
 	t.Parallel()
-	const up = " means the nodes that are up (up = 3 counts them)"
-	const fail, hold, unlessUp = "can never fail", "can never hold", "is false only if no node is up"
+	const fail, hold = "can never fail", "can never hold"
 	for _, row := range []struct{ text, claim, why string }{
-		{"every.up", unlessUp, "every" + up},
-		{"any.up", unlessUp, "any" + up},
-		{"every.up = false", hold, "every" + up},
-		{"any.up != true", hold, "any" + up},
-		{"any.role = down", hold, "any" + up},
-		{"every.role != down", unlessUp, "every" + up},
 		{"leader.up = false", hold, "a node that leads is up"},
 		{"leader.role = follower", hold, "it is about the node that leads"},
 		{"violated >= 0", fail, "nothing is less than 0"},
@@ -36,10 +29,10 @@ func TestConditionsThatCheckNothing(t *testing.T) {
 			require.Equal(t, row.claim == fail, c.Holds(condition.Situation{}), "without any node")
 		})
 	}
-	require.Len(t, parseCondition(t, "S1.up and (leader.up = false or not any.up)").Fixed(), 2)
+	require.Len(t, parseCondition(t, "S1.up and (leader.up = false or not term < 0)").Fixed(), 2)
 	require.Empty(t, condition.Condition{}.Fixed())
 	for _, text := range []string{
-		"S1.up", "every.panic = none", "every.log = every.log", "every.role = leader", "S1.commit > 0", "S1.commit <= 0",
+		"every.up", "any.role = down", "S1.up", "every.panic = none", "every.log = every.log", "every.role = leader", "S1.commit > 0", "S1.commit <= 0",
 		"S1.match(S2) = S1.match(S3)", "up = 0", "leader = S1", "safe", "S1.role = down", "violated(Linearizability) = 0",
 	} {
 		require.Empty(t, parseCondition(t, text).Fixed(), text)
@@ -66,7 +59,6 @@ func TestFixedConditionsThatAreDenied(t *testing.T) {
 	for text, want := range map[string]string{
 		"not violated >= 0":         "violated >= 0 is always true: nothing is less than 0",
 		"not (safe and time < 0ms)": "time < 0ms is always false: nothing is less than 0",
-		"not every.up":              "every.up is false only if no node is up: every means the nodes that are up (up = 3 counts them)",
 	} {
 		require.Equal(t, []string{want}, parseCondition(t, text).Fixed(), text)
 	}
@@ -95,17 +87,8 @@ func TestWarningsNeedTheSameSubjectOrTheNumberZero(t *testing.T) {
 	}
 }
 
-func TestNeverHoldsCombinesConstantComparisons(t *testing.T) {
+func TestOneConstantComparisonIsAnError(t *testing.T) {
 	t.Parallel()
-	for text, want := range map[string]bool{
-		"safe":                          false,
-		"violated < 0":                  true,
-		"violated < 0 and safe":         true,
-		"violated < 0 or safe":          false,
-		"not violated < 0":              false,
-		"not (violated >= 0 or S1.up)":  true,
-		"not (violated >= 0 and S1.up)": false,
-	} {
-		require.Equal(t, want, parseCondition(t, text).NeverHolds(), text)
-	}
+	require.NoError(t, parseCondition(t, "safe or S1.up").CheckVaries())
+	require.ErrorContains(t, parseCondition(t, "safe or violated < 0").CheckVaries(), "violated < 0 can never hold")
 }

@@ -15,6 +15,8 @@
 //   - A selector is the part before the dot, which selects the nodes: S1, every, any or leader.
 //   - A value is missing if the subject is undefined at the moment, such as S1.applied while S1 is down. A comparison
 //     with a missing value is false. In contrast, the keyword "none" is an ordinary value.
+//   - A value is unknown if the run's checks can't determine it, such as violated(P) if nothing checks the property P.
+//     If a condition depends on an unknown value, it can't be checked, and neither it nor its negation holds.
 //
 // Read condition.go (the syntax tree), parse.go and eval.go. To add a subject, add a row to subject_table.go.
 package condition

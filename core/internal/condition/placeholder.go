@@ -23,9 +23,9 @@ func ParsePlaceholder(text string) (Placeholder, bool) {
 // between the nodes.
 func (p Placeholder) Value(s Situation) (text string, found bool) {
 	o, first := p.operand, true
-	result := o.evalForSelectedNodes(&s, false, func(at scope) result {
+	result := o.evalForSelectedNodes(&s, false, false, func(at scope) result {
 		v := o.subject.read(at)
-		if v.missing != "" {
+		if v.missing != "" || v.unknown != "" {
 			return result{}
 		}
 		was := text

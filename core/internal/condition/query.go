@@ -5,6 +5,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/recovery"
 	"glassraft/core/view"
 )
 
@@ -118,6 +119,21 @@ func (c Condition) AboutSafety() bool { return c.Mentions("safe", "violated") }
 
 // AboutRecovery reports whether the condition depends on recovery.Check.
 func (c Condition) AboutRecovery() bool { return c.Mentions("recovers", "recovery") }
+
+// NeedsWholeOutcome reports whether the condition can hold because of a recovery outcome other than stuck. If not, it is
+// enough to check whether the cluster is stuck.
+func (c Condition) NeedsWholeOutcome() bool {
+	return c.Mentions("recovery") || c.root.assertsRecovers(false)
+}
+
+func (e expression) assertsRecovers(negated bool) bool {
+	if e.connective == connectiveNone {
+		works := Situation{Recovery: func() recovery.Verdict { return recovery.Verdict{} }}
+		return e.mentions([]string{"recovers"}) && e.eval(&works, false).holds != negated
+	}
+	negated = negated != (e.connective == connectiveNot)
+	return slices.ContainsFunc(e.parts, func(part expression) bool { return part.assertsRecovers(negated) })
+}
 
 // AboutSteps reports whether the condition depends on the checks of check.StepRules, which examine each step of a node.
 // That is the case if it names one of those rules, or if it is about violations of any kind.

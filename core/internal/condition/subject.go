@@ -96,12 +96,15 @@ func (s *subject) legalValues() string {
 
 // These are the words that subjects of nameKind are compared with.
 var (
-	roles     = append(syntax.Names(core.Follower, core.PreCandidate, core.Candidate, core.Leader), "down")
+	roles     = append(syntax.Names(core.Follower, core.PreCandidate, core.Candidate, core.Leader), roleDown)
 	outcomes  = []string{core.Pending.String(), core.Answered.String(), core.Refused.String(), inDoubt, wordNone}
 	standings = []string{view.StandingVoter, view.StandingLearner, view.StandingOutside}
 	// The states of a follower's progress, without the library's prefix "State".
 	progressStates = []string{"probe", "replicate", "snapshot"}
 )
+
+// roleDown is the role of a node that isn't running.
+const roleDown = "down"
 
 // inDoubt is core.InDoubt as one word.
 const inDoubt = "in-doubt"

@@ -13,7 +13,7 @@ func (s scope) valueOfKey() value {
 	if s.Cluster != nil {
 		v, err := machineValue(s.Cluster.Nodes()[s.node.ID-1], s.argument.word)
 		if err != nil {
-			return value{missing: err.Error()}
+			return value{unknown: err.Error()}
 		}
 		return v
 	}
@@ -26,7 +26,7 @@ func (s scope) valueOfKey() value {
 }
 
 // CheckValues returns an error if the condition uses value(KEY), and the state machine of a node that is up can't
-// supply the value. The result of Holds is then meaningless.
+// supply the value. That is a bug in the test or in the state machine.
 func (c Condition) CheckValues(cluster *core.Cluster) error {
 	for _, key := range c.root.keys() {
 		for _, n := range cluster.Nodes() {

@@ -18,6 +18,7 @@ type value struct {
 	none    bool     // the value is the keyword none instead of a text
 	list    []uint64 // a list of terms or node ids
 	missing string   // why the value is missing; empty if it is not
+	unknown string   // why the value can't be determined; empty if it can
 	because string   // an extra reason that Explain appends, such as why a recovery failed; usually empty
 
 	// runs is the run-length encoding of a log's terms. It is only expanded to compare it with a list

@@ -15,5 +15,5 @@
 //
 // checker.go observes the run, and twins.go does the experiments. model.go judges the answers, and requests.go adds
 // sessions and retries to the run's requests. suspects.go screens sequences of requests quickly, without a cluster.
-// finding.go reports a fault.
+// finding.go reports a fault, and gaps.go what was not checked.
 package machine

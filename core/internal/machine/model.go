@@ -7,9 +7,11 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"sort"
 
 	"github.com/anishathalye/porcupine"
 
+	"glassraft/core"
 	"glassraft/core/internal/session"
 	"glassraft/fsm"
 )
@@ -21,69 +23,104 @@ import (
 // machine sees only the log, and a client that waits for each answer before its next request could have produced the
 // same log. So a correct machine's answers must fit the model in log order. As a result, no history is too hard to
 // decide, and the model never has to guess an answer that the client didn't receive.
+//
+// A machine may skip a request that is repeated or late, or it may execute it. If the answer doesn't show which, the
+// judge follows both possibilities until later answers rule one out.
 type answerJudge struct {
-	operations      []porcupine.Operation // the requests in the order of the log, without retries
-	retry           appliedRequest        // the latest retry; zero if there was none
-	operationCounts []int                 // for each request in the log, the length of operations after it
+	executions      []execution    // the possibilities that explain all answers so far
+	indexes         []core.Index   // the index of each request in the log
+	retry           appliedRequest // the latest retry; zero if there was none
 	first           map[session.ID]appliedRequest
 	highestSequence map[string]uint64 // the highest sequence number of each client
-	ended           bool              // the model can't follow the log any further
-	state           any               // the model's state after all operations, cached to avoid a replay; nil if unknown
+	stopped         error             // why the model can't follow the log any further
 }
 
+// executionsMax limits the judge's work, because each repeated request can double the possibilities.
+const executionsMax = 64
+
+// execution is a possibility for the requests that a machine has executed.
+type execution struct {
+	operations []porcupine.Operation // in the order of the log; Call is the index
+	state      any                   // the model's state after all operations, cached to avoid a replay; nil if unknown
+}
+
+// clone returns a copy without the cached state, because a model may change its state in place.
+func (e execution) clone() execution { return execution{operations: slices.Clone(e.operations)} }
+
 func newAnswerJudge() answerJudge {
-	return answerJudge{first: map[session.ID]appliedRequest{}, highestSequence: map[string]uint64{}}
+	return answerJudge{executions: []execution{{}}, first: map[session.ID]appliedRequest{}, highestSequence: map[string]uint64{}}
 }
 
 func (j answerJudge) clone() answerJudge {
-	j.operations, j.operationCounts = slices.Clone(j.operations), slices.Clone(j.operationCounts)
+	j.executions, j.indexes = slices.Clone(j.executions), slices.Clone(j.indexes)
+	for i, e := range j.executions {
+		j.executions[i] = e.clone()
+	}
 	j.first, j.highestSequence = maps.Clone(j.first), maps.Clone(j.highestSequence)
-	j.state = nil // A model may change its state in place.
 	return j
 }
 
 // request judges the next request of the log.
 func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
-	if j.ended || !spec.hasModel() && !spec.Retries {
+	if j.stopped != nil || !spec.hasModel() && !spec.Retries {
 		return finding{}
 	}
-	defer func() { j.operationCounts = append(j.operationCounts, len(j.operations)) }()
+	j.indexes = append(j.indexes, request.index)
 	s, command := session.Cut(request.text)
 	if !spec.expects(command) && !spec.expects(request.text) {
-		j.ended = true
+		j.stopped = fmt.Errorf("the answers from index %d on were not judged: add %q to Requests, or don't send it", request.index, command)
 		return finding{}
 	}
-	if s.Client != "" {
-		first, isRetry := j.first[s]
-		isStale := s.Sequence < j.highestSequence[s.Client]
-		switch {
-		case isRetry && !spec.Retries: // The machine may not support sessions, so it may execute the request again.
-			j.ended = true
-			return finding{}
-		case isRetry && request.text != first.text && request.response.Status == fsm.StatusError:
-			return finding{} // The machine has rejected a different command under a used sequence number.
-		case isRetry && !isStale && request.response != first.response:
-			before, now := answer{response: first.response}, answer{response: request.response}
-			return newFinding(FaultRetry, answerChanged, "%q is answered with %v at index %d, and with %v at index %d.",
-				request.text, before, first.index, now, request.index)
-		case isRetry: // either the answer matches, or the client has moved on and doesn't wait for it
-			j.retry = request
-			return finding{}
-		case isStale: // the client has moved on; only an error shows that the machine didn't execute the request
-			j.ended = request.response.Status != fsm.StatusError
-			return finding{}
-		}
-		j.first[s], j.highestSequence[s.Client] = request, s.Sequence
+	if s.Client == "" {
+		return j.execute(spec, request, false)
 	}
+	first, isRetry := j.first[s]
+	latest := j.first[session.ID{Client: s.Client, Sequence: j.highestSequence[s.Client]}]
+	isLate, isRejected := s.Sequence < j.highestSequence[s.Client], request.response.Status == fsm.StatusError
+	switch {
+	case isRetry && request.text != first.text && isRejected, isLate && !isRetry && isRejected:
+		return finding{} // The machine has rejected a sequence number that is used or too low.
+	case isRetry && spec.Retries && !isLate && request.response != first.response:
+		before, now := answer{response: first.response}, answer{response: request.response}
+		return newFinding(FaultRetry, answerChanged, "%q is answered with %v at index %d, and with %v at index %d.",
+			request.text, before, first.index, now, request.index)
+	case isRetry && spec.Retries: // either the answer matches, or the client has moved on and doesn't wait for it
+		j.retry = request
+		return finding{}
+	case !isRetry:
+		j.first[s], j.highestSequence[s.Client] = request, max(s.Sequence, j.highestSequence[s.Client])
+	}
+	// A machine that skips a request rejects it, or repeats an answer that it has given to the client.
+	looksSkipped := isRetry && (isRejected || request.response == first.response) || isLate && request.response == latest.response
+	return j.execute(spec, request, looksSkipped)
+}
+
+// execute passes a request to the model. If mayBeSkipped is true, it also keeps the possibility that the machine didn't
+// execute the request.
+func (j *answerJudge) execute(spec *Spec, request appliedRequest, mayBeSkipped bool) finding {
 	if !spec.hasModel() {
 		return finding{}
 	}
+	_, command := session.Cut(request.text)
 	at := int64(request.index)
 	operation := porcupine.Operation{Input: command, Output: request.response, Call: at, Return: at}
-	ok, state := j.allows(spec.Model, j.operations, operation)
-	j.operations = append(j.operations, operation)
-	if ok {
-		j.state = state
+	var possible []execution
+	var state any
+	for _, e := range j.executions {
+		if mayBeSkipped {
+			possible = append(possible, e.clone())
+		}
+		var ok bool
+		if ok, state = e.allows(spec.Model, e.operations, operation); ok {
+			possible = append(possible, execution{append(e.operations, operation), state})
+		}
+	}
+	j.executions = possible
+	if len(possible) > executionsMax {
+		j.stopped = fmt.Errorf("the answers from index %d on were not judged: too many repeated requests may or may not have taken effect; "+
+			"set Retries if the state machine has sessions, or else send each request with a new sequence number", request.index)
+	}
+	if len(possible) > 0 {
 		return finding{}
 	}
 	f := newFinding(FaultModel, "", "The model doesn't allow the answer %v to %q at index %d, in the state %s.",
@@ -98,22 +135,34 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 // explains the answer. The prefix must include everything that was acknowledged before the read began.
 func (j *answerJudge) read(spec *Spec, read pendingRead, response fsm.Response) (int, finding) {
 	command := readCommand(read.key)
-	if j.ended || !spec.hasModel() || !spec.expects(command) {
+	if j.stopped != nil || !spec.hasModel() || !spec.expects(command) {
 		return 0, finding{}
 	}
+	var possible []execution
 	var state any
-	for position := read.acknowledged; position <= len(j.operationCounts); position++ {
-		var earlier []porcupine.Operation
-		if position > 0 {
-			earlier = j.operations[:j.operationCounts[position-1]]
+	shortest := len(j.indexes)
+	for _, e := range j.executions {
+		for position := read.acknowledged; position <= len(j.indexes); position++ {
+			var ok bool
+			if ok, state = e.allows(spec.Model, j.operationsUpTo(e, position), porcupine.Operation{Input: command, Output: response}); ok {
+				possible, shortest = append(possible, e), min(shortest, position)
+				break
+			}
 		}
-		var ok bool
-		if ok, state = j.allows(spec.Model, earlier, porcupine.Operation{Input: command, Output: response}); ok {
-			return position, finding{}
-		}
+	}
+	if j.executions = possible; len(possible) > 0 {
+		return shortest, finding{}
 	}
 	return 0, newFinding(FaultModel, "", "The read of %s returned %v, which the model allows at no moment between its call and its return. Its last state is %s.",
 		read.key, response, describeState(spec.Model, state))
+}
+
+// operationsUpTo returns the operations of an execution that are in a prefix of the log.
+func (j *answerJudge) operationsUpTo(e execution, position int) []porcupine.Operation {
+	if position == len(j.indexes) {
+		return e.operations
+	}
+	return e.operations[:sort.Search(len(e.operations), func(i int) bool { return e.operations[i].Call >= int64(j.indexes[position]) })]
 }
 
 // readCommand returns the model's input for a read through ReadIndex.
@@ -126,9 +175,9 @@ func (s *Spec) expects(command string) bool {
 
 // allows reports whether a model allows an operation after the earlier ones. It also returns the state after that
 // operation, or the one in which the model refused.
-func (j *answerJudge) allows(model porcupine.Model, earlier []porcupine.Operation, next porcupine.Operation) (ok bool, state any) {
-	if model.Partition == nil && j.state != nil && len(earlier) == len(j.operations) {
-		return stepThrough(model, j.state, next)
+func (e execution) allows(model porcupine.Model, earlier []porcupine.Operation, next porcupine.Operation) (ok bool, state any) {
+	if model.Partition == nil && e.state != nil && len(earlier) == len(e.operations) {
+		return stepThrough(model, e.state, next)
 	}
 	const last = math.MaxInt64
 	next.Call, next.Return = last, last

@@ -31,7 +31,7 @@ func (m *Checker) Suspects(events []core.Event, needsSnapshots bool) bool {
 		switch e := e.(type) {
 		case core.Read:
 			got, want = readFrom(twin, e.Key), readFrom(reference, e.Key)
-			_, f = judge.read(m.Spec, pendingRead{e.Key, len(judge.operationCounts)}, want.response)
+			_, f = judge.read(m.Spec, pendingRead{e.Key, len(judge.indexes)}, want.response)
 		case core.Propose:
 			index++
 			if index%twinRequestsMax == 0 && !replaceTwin() {

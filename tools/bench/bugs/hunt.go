@@ -104,7 +104,7 @@ func (h hunter) search(ctx context.Context, b bug, condition, file string) (outc
 }
 
 var (
-	violationNote = regexp.MustCompile(`note: (.+?) is violated`)
+	violationNote = regexp.MustCompile(`event \d+ violates (.+?): `)
 	sayCommand    = regexp.MustCompile(`(?m)^say (.+)$`)
 )
 

@@ -50,6 +50,10 @@ func (f *findCommand) solve(ctx context.Context, name string) error {
 	case ctx.Err() != nil:
 		return cli.ErrInterrupted
 	}
+	hasTriedAll := found.Closed || found.All || bounds.Moves > 0 && found.Depth >= bounds.Moves
+	if found.Skipped != nil || !hasTriedAll {
+		return cli.ErrUndecided
+	}
 	return nil
 }
 

@@ -35,7 +35,7 @@ func TestFindSolvesAChallenge(t *testing.T) {
 		"without a rule":   {[]string{never, "-config", "without=majority-vote"}, cli.StatusFailed, "solution\n  campaign 1\n", "solved in 1 move,"},
 		"one core":         {[]string{file, "-cores", "1", "-depth", "2"}, cli.StatusOK, "", "no solution within 2 moves"},
 		"too few cores":    {[]string{file, "-cores", "-1"}, cli.StatusUsage, "", "-cores -1 is out of range (expected 0 to"},
-		"a failing move":   {[]string{written(t, smallChallenge+"budget 1\nallow add-nodes 25\n")}, cli.StatusOK, "", "not complete, because a move could not be tried: add-nodes 25"},
+		"a failing move":   {[]string{written(t, smallChallenge+"budget 1\nallow add-nodes 25\n")}, cli.StatusUndecided, "", "not complete, because a move could not be tried: add-nodes 25"},
 		"a lesson":         {[]string{"first-election"}, cli.StatusUsage, "", "the script is not a challenge"},
 		"a condition":      {[]string{file, "safe"}, cli.StatusUsage, "", "-challenge takes no condition"},
 		"another flag":     {[]string{file, "-runs", "2"}, cli.StatusUsage, "", "no flag other than -depth, -config and -cores"},

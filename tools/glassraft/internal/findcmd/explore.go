@@ -66,6 +66,9 @@ func (f *findCommand) explore(ctx context.Context) error {
 			fmt.Fprintln(f.stderr, address)
 		}
 		return cmp.Or(f.printScript(text), cli.ErrReported)
+	case result.Verdict() != nil:
+		fmt.Fprintf(f.stderr, "%v: undecided, because %v\n", f.conditions[0], result.Verdict())
+		return cli.ErrUndecided
 	case result.All:
 		fmt.Fprintf(f.stderr, "%v: never%s. These are all states that this world has.\n", f.conditions[0], checked)
 	default:

@@ -1,6 +1,7 @@
 package findcmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -56,11 +57,12 @@ Each run picks its nodes and options at random. Anything that you set stays fixe
 nodes. If a condition never holds, find prints which situations the runs covered.
 
 The runs are numbered, and a run with a given number is always the same, however many cores or machines you use and even if
-you interrupt the search. If a safety check was turned off or inconclusive in some runs, find prints a note.
+you interrupt the search. If a check was turned off or inconclusive in some runs, find prints a note.
 
 Exit status: like a test, and unlike grep, find fails if it finds something. The status is 0 if no run was found, 1 if one was
 found, 2 if the command line or a file is invalid or the search failed, and 130 after an interrupt. It is 3 if no run was
-found, but -merge lacks a shard or has an unfinished one, or an earlier release's results have to be searched again.
+found, but that proves nothing: no run could be judged, -merge lacks a shard or has an unfinished one, -challenge had to give
+up, or an earlier release's results have to be searched again.
 `
 
 // Upper limits of the flags -runs, -cores and -shard. They are far above any practical value.
@@ -157,24 +159,27 @@ func (f *findCommand) searchFor(ctx context.Context, args []string, flags *flag.
 	if err := f.prepareWorld(ctx); err != nil {
 		return err
 	}
-	f.warnAboutConditions()
-	flags.Visit(f.warnIfUnused)
+	if err := cmp.Or(f.checkConditions(), f.checkFlagsApply(flags)); err != nil {
+		return cli.UsageError("%v", err)
+	}
 	do := f.find
 	if f.exhaustive.depth > 0 {
 		do = f.explore
 	}
 	err := do(ctx)
-	if err != nil && !errors.Is(err, cli.ErrReported) && !errors.Is(err, cli.ErrInterrupted) {
+	hasStatus := errors.Is(err, cli.ErrReported) || errors.Is(err, cli.ErrUndecided) || errors.Is(err, cli.ErrInterrupted)
+	if err != nil && !hasStatus {
 		err = cli.UsageError("%v", err) // Exit with status 2, because status 1 is reserved for a run that was found.
 	}
 	return err
 }
 
-// warnAboutConditions warns about conditions that are probably mistakes, so that the user doesn't wait for a pointless search.
-func (f *findCommand) warnAboutConditions() {
+// checkConditions returns an error if a condition can't be tested, and warns if it names a node that the runs may lack, so that
+// the user doesn't wait for a pointless search.
+func (f *findCommand) checkConditions() error {
 	for _, c := range f.conditions {
-		for _, text := range c.Fixed() {
-			fmt.Fprintf(f.stderr, "note: %s\n", text)
+		if err := f.world.CheckCondition(c); err != nil {
+			return err
 		}
 		nodes, text := f.world.Nodes, english.Count(f.world.Nodes, "node")
 		runsVary := f.world.Vary && f.from == "" && f.exhaustive.depth == 0
@@ -185,16 +190,21 @@ func (f *findCommand) warnAboutConditions() {
 			fmt.Fprintf(f.stderr, "note: %v is about %v, but the runs begin with %s\n", c, node, text)
 		}
 	}
+	return nil
 }
 
-// warnIfUnused warns if a flag has no effect on the chosen kind of search, random or exhaustive.
-func (f *findCommand) warnIfUnused(set *flag.Flag) {
-	switch exhaustive := f.exhaustive.depth > 0; {
-	case exhaustive && slices.Contains([]string{"runs", "events", "clients", "weather", "surprises", "known-faults", "shortest", "cores"}, set.Name):
-		fmt.Fprintf(f.stderr, "note: -%s has no effect with -depth\n", set.Name)
-	case !exhaustive && slices.Contains([]string{"campaigns", "proposals", "crashes"}, set.Name):
-		fmt.Fprintf(f.stderr, "note: -%s has no effect without -depth\n", set.Name)
+// checkFlagsApply returns an error if a flag asks for something that the chosen kind of search, random or exhaustive, doesn't do.
+func (f *findCommand) checkFlagsApply(flags *flag.FlagSet) error {
+	unused, kind := []string{"campaigns", "proposals", "crashes"}, "without"
+	if f.exhaustive.depth > 0 {
+		unused, kind = []string{"runs", "events", "clients", "weather", "surprises", "known-faults", "shortest", "cores"}, "with"
 	}
+	for _, name := range unused {
+		if isSet(flags, name) {
+			return fmt.Errorf("-%s has no effect %s -depth; remove it", name, kind)
+		}
+	}
+	return nil
 }
 
 func (f *findCommand) setShard(text string) error {

@@ -113,17 +113,22 @@ func TestFindLeavesOtherFilesAloneWhenItSaves(t *testing.T) {
 	require.Len(t, files, 2)
 }
 
-func TestFindNotesSlips(t *testing.T) {
+func TestFindFailsForSlips(t *testing.T) {
 	t.Parallel()
-	status, _, errs := found(t, "-runs", "1", "S9.role = leader", "leader.up = false", "S3.term = 1000")
-	require.Zero(t, status)
+	status, _, errs := found(t, "-runs", "1", "S9.role = leader", "S3.term = 1000")
+	require.Equal(t, cli.StatusUndecided, status)
 	require.Contains(t, errs, "note: S9.role = leader is about S9, but the runs begin with 3 to 5 nodes\n")
-	require.Contains(t, errs, "note: leader.up = false can never hold")
-	require.Equal(t, 2, strings.Count(errs, "note:"))
-	_, _, errs = found(t, "-runs", "1", "-crashes", "1", "safe")
-	require.Contains(t, errs, "note: -crashes has no effect without -depth\n")
-	_, _, errs = found(t, "-depth", "1", "-weather", "calm", "safe")
-	require.Contains(t, errs, "note: -weather has no effect with -depth\n")
+	require.Contains(t, errs, "S9.role = leader: undecided, because no run could be judged: there is no S9")
+	require.Contains(t, errs, "S3.term = 1000: never\n")
+	for want, args := range map[string][]string{
+		"leader.up = false can never hold":      {"-runs", "1", "leader.up = false"},
+		"-crashes has no effect without -depth": {"-runs", "1", "-crashes", "1", "safe"},
+		"-weather has no effect with -depth":    {"-depth", "1", "-weather", "calm", "safe"},
+	} {
+		status, _, errs = found(t, args...)
+		require.Equal(t, cli.StatusUsage, status)
+		require.Contains(t, errs, want)
+	}
 	_, _, errs = found(t, "-depth", "1", "-plain", "safe")
 	require.NotContains(t, errs, "no effect", "it switches off the checks of single steps")
 }

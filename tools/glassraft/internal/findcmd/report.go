@@ -18,7 +18,7 @@ import (
 
 // report prints the scripts of the runs that were found, and a summary to stderr. It returns
 // cli.ErrReported if there are any, which leads to exit status 1. Otherwise it returns cli.ErrUndecided if the
-// search must be repeated.
+// search proves nothing.
 func (f *findCommand) report(r shardResults) error {
 	rate := ""
 	if r.Seconds > 0 {
@@ -54,6 +54,10 @@ func (f *findCommand) report(r shardResults) error {
 		case each.Seed == 0 && r.Finished && unexamined > 0 && extendsToPanics(r.Conditions[i]):
 			fmt.Fprintf(f.stderr, "%s: undecided, because a node panicked in %s that an earlier release only counted; search again, with new files for -save\n",
 				r.Conditions[i], english.Count(unexamined, "run"))
+			undecided = true
+			continue
+		case each.Seed == 0 && r.Finished && r.verdict(i) != nil:
+			fmt.Fprintf(f.stderr, "%s: undecided, because %v\n", r.Conditions[i], r.verdict(i))
 			undecided = true
 			continue
 		case each.Seed == 0 && r.Finished:
@@ -108,6 +112,15 @@ func (f *findCommand) report(r shardResults) error {
 		return cli.ErrUndecided
 	}
 	return nil
+}
+
+// verdict returns an error if it is no pass that the search has found no run for its i-th condition.
+func (r shardResults) verdict(i int) error {
+	c, err := script.ParseCondition(r.Conditions[i])
+	if err != nil {
+		return err
+	}
+	return r.progress().Verdict(c)
 }
 
 // reportKnownFaults says how many of all runs were passed over, and at which faults.

@@ -69,14 +69,14 @@ func TestFindSaysThatStepsWereNotChecked(t *testing.T) {
 		args []string
 		note string
 	}{
-		{[]string{"-runs", "1", "-plain", "-save", saved, rule}, off},
+		{[]string{"-runs", "1", "-plain", "-save", saved, "not safe"}, off},
 		{[]string{"-merge", saved}, off},
 		{[]string{"-runs", "1", "-config", "check-steps=false", "not safe"}, off},
 		{[]string{"-runs", "1", "-plain", "term > 1000 or violated > 0"}, off},
-		{[]string{"-depth", "2", "-plain", rule}, off},
-		{[]string{"-runs", "1", "-config", "break=vote-not-persisted", rule}, ended},
+		{[]string{"-depth", "2", "-plain", "not safe"}, off},
+		{[]string{"-runs", "1", "-config", "break=vote-not-persisted", "not safe"}, ended},
 		{[]string{"-depth", "3", "-config", "break=vote-not-persisted", rule}, ended},
-		{[]string{"-runs", "1", "-plain", "violated(Election Safety) > 0", "violated(Determinism) > 0"}, ""},
+		{[]string{"-runs", "1", "-plain", "violated(Election Safety) > 0"}, ""},
 		{[]string{"-runs", "1", rule}, ""},
 		{[]string{"-depth", "2", rule}, ""},
 	} {
@@ -87,6 +87,37 @@ func TestFindSaysThatStepsWereNotChecked(t *testing.T) {
 			require.Equal(t, row.note != "", strings.Contains(errs, text), "%v: %s", row.args, errs)
 		}
 	}
+}
+
+func TestFindFailsOnlyIfItCanJudgeNoRun(t *testing.T) {
+	t.Parallel()
+	const rule = "violated(One Change) > 0"
+	saved := t.TempDir() + "/a.ndjson"
+	for _, row := range []struct {
+		args   []string
+		status int
+		errs   string
+	}{
+		{[]string{"-runs", "1", "-plain", rule}, cli.StatusUsage, "set check-steps=true"},
+		{[]string{"-runs", "1", "-config", "break=vote-not-persisted", "-save", saved, rule}, cli.StatusUndecided, "no run could be judged"},
+		{[]string{"-merge", saved}, cli.StatusUndecided, "remove that option"},
+		{[]string{"-runs", "2", "-nodes", "3", "S4.term > 1000"}, cli.StatusUndecided, "there is no S4"},
+		{[]string{"-runs", "25", "S4.term > 1000"}, cli.StatusOK, "never"},
+	} {
+		status, _, errs := found(t, row.args...)
+		require.Equal(t, row.status, status, "%v: %s", row.args, errs)
+		require.Contains(t, errs, row.errs, row.args)
+	}
+}
+
+func TestFindSeesNodesThatAreDownAndStaleReads(t *testing.T) {
+	t.Parallel()
+	status, out, errs := found(t, "-runs", "20", "any.role = down")
+	require.Equal(t, cli.StatusFailed, status, errs)
+	require.Contains(t, out, "\ncrash ")
+	status, out, errs = found(t, "-runs", "1", "-from", "../../../../core/testdata/faults/removed-leader-reads-alone.txt", "violated > 0")
+	require.Equal(t, cli.StatusFailed, status, errs)
+	require.Contains(t, out, "expect violated(Linearizability) > 0")
 }
 
 func TestFindSeesAConditionThatHoldsFromTheStart(t *testing.T) {

@@ -2,7 +2,6 @@ package playcmd
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -13,47 +12,42 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say/english"
 	"glassraft/core/script"
+	"glassraft/core/verdict"
 	"glassraft/core/view"
 	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/glassraft/internal/scriptfile"
+	"glassraft/web"
 )
 
-// resultCaution follows the verdict on a result, which anybody can make say "Solved". It takes the file's name.
-const resultCaution = "This was checked only against the copy of the challenge inside the result, which the player can alter.\n" +
-	"To check it against yours, run: glassraft grade -challenge YOUR-FILE %s\n"
-
-// errUnsolved means that a challenge's result or solution doesn't reach its goals.
-var errUnsolved = errors.New("the moves don't solve the challenge")
-
-// playChallenge plays the result in a challenge's script, or else its solution, and reports whether that fails to solve it.
-func (p playCommand) playChallenge(ctx context.Context, name string, parsed *script.File) (fails bool, err error) {
+// playChallenge plays the result in a challenge's script, or else its solution, and fails says why that is no pass.
+func (p playCommand) playChallenge(ctx context.Context, name string, parsed *script.File) (fails, err error) {
 	c, err := scriptfile.Challenge(ctx, name, parsed)
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 	h, err := history.New(c.Config(), func() core.Observer { return check.New() })
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 	a, err := c.Start(h)
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 	if p.printsCommands() {
 		printTask(p.stdout, c)
 	}
-	moves, stated := movesToPlay(c)
+	moves, stated := verdict.Moves(c)
 	run := &explainedRun{History: h, explains: p.why}
 	var played strings.Builder
 	printGoals(&played, a)
 	for _, text := range moves {
 		if ctx.Err() != nil {
-			return false, fmt.Errorf("%s: %w", name, cli.ErrInterrupted)
+			return nil, fmt.Errorf("%s: %w", name, cli.ErrInterrupted)
 		}
 		next, err := a.Play(run, text)
 		if err != nil {
 			fmt.Fprintf(p.stderr, "%s: move %d: %v\n", name, a.Count+1, err)
-			fails = true
+			fails = verdict.ErrUnsolved
 			break
 		}
 		a = next
@@ -63,7 +57,16 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 		printMarks(&played, a, p.why)
 		printGoals(&played, a)
 	}
-	fails = fails || stated && a.Verdict() != challenge.Solved
+	if stated && fails == nil {
+		fails = verdict.Attempt(a, nil)
+	}
+	ending := describeVerdict(a, h)
+	if c.Result != nil && fails == nil {
+		if err := verdict.Copy(c.Definition(), builtInChallenges()); err != nil {
+			ending = ""
+			fails = fmt.Errorf("%s: not verified: %w; to check it against yours, run: glassraft grade -challenge YOUR-FILE %[1]s", name, err)
+		}
+	}
 	switch {
 	case p.format != nil:
 		return fails, p.export(ctx, name, h)
@@ -75,24 +78,17 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 	if played.Len() > 0 {
 		played.WriteString("\n")
 	}
-	_, err = fmt.Fprint(p.stdout, played.String(), describeVerdict(a, h))
-	if err == nil && c.Result != nil {
-		_, err = fmt.Fprintf(p.stdout, resultCaution, name)
-	}
+	_, err = fmt.Fprint(p.stdout, played.String(), ending)
 	return fails, err
 }
 
-// movesToPlay returns a challenge's result, its solution or its right reason, and whether the script states any of these.
-func movesToPlay(c *challenge.Challenge) (moves []string, stated bool) {
-	if c.Result != nil {
-		return c.Result.Lines, true
-	}
-	for i, reason := range c.Reasons {
-		if reason.Right && c.Solution == nil {
-			return []string{challenge.Claim(i)}, true
+func builtInChallenges() (list []*challenge.Definition) {
+	for _, c := range web.Challenges() {
+		if file, err := script.Parse(c.Text); err == nil {
+			list = append(list, challenge.DefinitionOf(file))
 		}
 	}
-	return c.Solution, c.Solution != nil
+	return list
 }
 
 func printTask(to io.Writer, c *challenge.Challenge) {
@@ -124,16 +120,16 @@ func describeVerdict(a *challenge.Attempt, run challenge.Run) string {
 		return describeScore(a)
 	}
 	moves := english.Count(a.Count, "move")
-	switch verdict := a.Verdict(); {
-	case verdict == challenge.Solved && !a.Goals.Met():
+	switch v := a.Verdict(); {
+	case v == challenge.Solved && !a.Goals.Met():
 		return "Solved: that is why it is impossible.\n"
-	case verdict == challenge.Solved:
+	case v == challenge.Solved:
 		return "Solved in " + moves + ".\n"
-	case verdict == challenge.Broken:
+	case v == challenge.Broken:
 		return "Not solved: a goal that must be kept is broken.\n"
-	case verdict == challenge.WrongReason:
+	case v == challenge.WrongReason:
 		return "Not solved: the challenge is not impossible for that reason.\n"
-	case verdict == challenge.OutOfMoves:
+	case v == challenge.OutOfMoves:
 		return "Not solved: the budget of " + moves + " is spent.\n"
 	}
 	var b strings.Builder

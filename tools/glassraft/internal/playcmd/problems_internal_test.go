@@ -34,7 +34,7 @@ func TestAnUnexpectedProblemFailsUntilTheAdviceIsFollowed(t *testing.T) {
 	advice := regexp.MustCompile(`after the command in line (\d+): (.*\n)`)
 	for name, row := range map[string]struct{ text, want string }{
 		"a panic":                    {panicking, ":6: S1 panics at event"},
-		"a panic and expect safe":    {panicking + "expect safe and recovers\n", "removed all voters"},
+		"a panic and expect safe":    {panicking + "expect safe and recovery != stuck\n", "removed all voters"},
 		"a panic before a restart":   {panicking + "restart 1\nexpect every.panic = none\n", ":6: S1 panics"},
 		"a violation":                {twoLeaders, "violates Election Safety"},
 		"another property is tested": {twoLeaders + "expect violated(Log Matching) = 0\n", "violates Election Safety"},
@@ -101,19 +101,39 @@ func TestAPanicInARecordedOutputIsExpected(t *testing.T) {
 	require.Contains(t, errs, "S1 panics")
 }
 
-func TestOnlyScriptsHaveToExpectTheirProblems(t *testing.T) {
+func TestOnlyAStatedResponseExcusesAMalformedRequest(t *testing.T) {
 	t.Parallel()
-	file, err := script.Parse(twoLeaders)
-	require.NoError(t, err)
-	runner, err := script.NewRunner(file)
-	require.NoError(t, err)
-	runner.Run()
-	status, _, errs := played(t, written(t, string(script.Save(runner.History()))))
-	require.Equal(t, cli.StatusOK, status, errs)
-	require.Contains(t, errs, "note: Election Safety is violated")
+	const start = "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\npropose 1 set x\n"
+	for rest, want := range map[string]int{
+		"stabilize\nexpect S1.answer != ok\nagain\n":           cli.StatusOK,
+		"run until S1.answer != none and S1.answer != ok\n":    cli.StatusOK,
+		"expect S1.answer != ok\nstabilize\n":                  cli.StatusFailed,
+		"stabilize\nexpect S1.answer != none\n":                cli.StatusFailed,
+		"propose 1 set y\nstabilize\nexpect S1.answer != ok\n": cli.StatusFailed,
+	} {
+		status, _, errs := played(t, written(t, strings.Replace(start, "\n", "\nconfig without=one-vote\n", 1)+rest))
+		require.Equal(t, want, status, "%s%s", rest, errs)
+	}
+	file := written(t, start+"stabilize\n")
+	status, _, _ := played(t, "-rewrite", file)
+	require.Equal(t, cli.StatusFailed, status)
+	printed(t, "play", file)
+}
 
+func TestABreakThatChangesNothingFails(t *testing.T) {
+	t.Parallel()
+	status, _, errs := played(t, written(t, "glassraft 1\nconfig break=snapshot-not-reported report-snapshots=false\nadd-nodes 1\nexpect safe\n"))
+	require.Equal(t, cli.StatusFailed, status)
+	require.Contains(t, errs, ":2: break=snapshot-not-reported changes nothing")
+}
+
+func TestOnlyAChallengeNeedNotExpectItsProblems(t *testing.T) {
+	t.Parallel()
 	const interaction = "add-nodes 1 voters=(1) index=2\n\ncampaign 1\n\nstabilize\n\npropose-conf-change 1\nr1\n\nstabilize\n"
-	require.Contains(t, printed(t, "play", written(t, interaction)), "S1 panicked")
+	file := written(t, interaction)
+	status, _, errs := played(t, "-rewrite", file)
+	require.Equal(t, cli.StatusFailed, status, errs)
+	require.Contains(t, printed(t, "play", file), "S1 panicked", "now its output records the panic")
 	challenge := written(t, twoLeaders+"challenge Crash S1.\nreach S1 is down | not S1.up\nallow crash 1\nsolution\n  crash 1\n")
 	printed(t, "play", challenge)
 	printed(t, "play", "-read", challenge)

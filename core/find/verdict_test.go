@@ -29,7 +29,7 @@ func TestAConditionMustNameOnlyPropertiesThatTheWorldChecks(t *testing.T) {
 		"no machine to restore":      {lockWorld("", withoutMachine), "Snapshot Restore", "World.Machine"},
 		"no machine to compare":      {lockWorld("", withoutMachine), "Determinism", "World.Machine"},
 		"a machine":                  {lockWorld(""), "Snapshot Restore", ""},
-		"no checks of single steps":  {lockWorld("", withoutSteps), stepRule, "World.Config.CheckSteps"},
+		"no checks of single steps":  {lockWorld("", withoutSteps), stepRule, "check-steps=true, or World.Config.CheckSteps"},
 		"checks of single steps":     {lockWorld(""), stepRule, ""},
 		"a property checked in part": {lockWorld(""), "Exactly Once", ""},
 	} {
@@ -37,7 +37,7 @@ func TestAConditionMustNameOnlyPropertiesThatTheWorldChecks(t *testing.T) {
 			t.Parallel()
 			violated := "violated(" + row.property + ")"
 			start := singleLeader + "propose 1 lock a\nstabilize\n"
-			if row.world.Machine == nil { // The built-in store needs a valid request.
+			if row.world.Machine == nil || row.world.Requests == nil { // The built-in store needs a valid request.
 				start = singleLeader + "propose 1 set a 1\nstabilize\n"
 			}
 			searched, last, earlier := &listener{T: t}, &listener{T: t}, &listener{T: t}
@@ -96,32 +96,16 @@ func TestTheScriptOfAPanicInGetNeedsNoModel(t *testing.T) {
 	find.NeverAgain(t, w, text)
 }
 
-// Rejecting a request may be the fix for a bug, so it doesn't fail the test.
+// Rejecting a request may be the fix for a bug, so it fails the test only if no other request is accepted.
 func TestNeverAgainNotesTheFirstRejectedRequest(t *testing.T) {
 	t.Parallel()
-	const note = "note: the state machine rejected the request \"lock a\""
-	refusing := find.World{Machine: func() fsm.StateMachine { return &refuser{} }}
-	wrapped := find.World{Machine: func() fsm.StateMachine { return struct{ *fsm.KV }{fsm.NewKV()} }}
-	for name, row := range map[string]struct {
-		world          find.World
-		requests, want string
-	}{
-		"your own machine":             {refusing, "propose 1 lock a\npropose 1 lock b\n", note},
-		"your own machine accepts one": {wrapped, "propose 1 set a 1\npropose 1 lock a\npropose 1 lock b\n", note},
-		"a get is valid":               {find.World{}, "propose 1 get a\npropose 1 lock a\n", note + ".*; World.Machine is not set"},
-		"a read is valid":              {find.World{}, "read 1 a\npropose 1 lock a\n", note},
-		"a client is valid":            {find.World{}, "add-clients 1 operations=1\npropose 1 lock a\nrun for 1s\n", note},
-		"a write is valid":             {find.World{}, "propose 1 lock a\npropose 1 set a 1\n", note},
-		"every request is accepted":    {find.World{}, "propose 1 set a 1\n", "^$"},
-		"there is no request":          {find.World{}, "", "^$"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			test := &listener{T: t}
-			find.NeverAgain(test, row.world, singleLeader+row.requests+"stabilize\n")
-			require.Empty(t, test.errors)
-			require.Regexp(t, row.want, test.logs)
-		})
-	}
+	w, test := find.World{Machine: func() fsm.StateMachine { return struct{ *fsm.KV }{fsm.NewKV()} }}, &listener{T: t}
+	find.NeverAgain(test, w, proposals("set a 1"))
+	require.NotContains(t, test.logs, "rejected")
+	find.NeverAgain(test, w, proposals("set a 1", "lock a", "lock b"))
+	require.Empty(t, test.errors)
+	require.Contains(t, test.logs, `note: the state machine rejected the request "lock a"`)
+	require.Contains(t, againErrors(t, w, proposals("get a", "lock a")), "rejected every request")
 }
 
 func TestAForgottenMachineFailsTheTest(t *testing.T) {
@@ -136,7 +120,7 @@ func TestAForgottenMachineFailsTheTest(t *testing.T) {
 		more    []string
 		machine core.Machine
 		fails   bool
-	}{{nil, core.MachineKV, true}, {[]string{"get a"}, core.MachineKV, false}, {nil, core.MachineAppender, false}} {
+	}{{nil, core.MachineKV, true}, {[]string{"get a"}, core.MachineKV, true}, {nil, core.MachineAppender, false}} {
 		w, test := w, &listener{T: t}
 		w.Requests, w.Config.Machine = append(row.more, w.Requests...), row.machine
 		find.Never(test, w, 1, "not safe")

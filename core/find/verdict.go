@@ -1,0 +1,130 @@
+package find
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/internal/machine"
+	"glassraft/core/script"
+	"glassraft/core/verdict"
+)
+
+// A search that finds nothing passes only if the condition could have held. This file collects what package verdict
+// needs to decide that.
+
+// CheckCondition returns an error if no run of the world can test a condition: it has a constant comparison, or names a
+// property that the world doesn't check. The world must be valid.
+func (w World) CheckCondition(c script.Condition) error {
+	config, events := w.setup(1)
+	r, err := replay(config, w.machine(), events)
+	if err != nil {
+		return nil // The search reports it.
+	}
+	return verdict.Searchable(c, r.conditionInput(&query{}, false))
+}
+
+// checkMachine returns an error if the world describes a state machine of the user's that would never run.
+func (w World) checkMachine() error {
+	if w.lacksMachine() {
+		return errors.New("World.State, World.Model and World.Retries are only for your own state machine: set World.Machine, or remove them")
+	}
+	return nil
+}
+
+const machineAdvice = "To test your own state machine, set World.Machine"
+
+// checkRequests returns an error if the world sends the built-in store a malformed request.
+func (w World) checkRequests() error {
+	if w.Machine != nil || w.Config.Machine != core.MachineKV {
+		return nil
+	}
+	requests := slices.Clone(w.Requests)
+	for _, e := range w.Begin {
+		if proposal, is := e.(core.Propose); is {
+			requests = append(requests, proposal.Request)
+		}
+	}
+	for _, request := range requests {
+		if err := script.CheckRequest(request); err != nil {
+			return fmt.Errorf("%w\n%s", err, machineAdvice)
+		}
+	}
+	return nil
+}
+
+// evaluation records that a condition was evaluated in a run.
+type evaluation struct {
+	*query
+	unchecked error // the first reason why it couldn't be checked
+}
+
+func (r *Run) recordEvaluation(q *query, unchecked error) {
+	i := slices.IndexFunc(r.evaluated, func(e evaluation) bool { return e.query == q })
+	if i < 0 {
+		i, r.evaluated = len(r.evaluated), append(r.evaluated, evaluation{query: q})
+	}
+	if unchecked != nil {
+		r.evaluated[i].unchecked = cmp.Or(r.evaluated[i].unchecked, unchecked)
+		r.unreadable = cmp.Or(r.unreadable, q.condition.CheckValues(r.Cluster))
+	}
+}
+
+// whyUnjudged returns an error if a finished run doesn't show that a condition is false.
+func (r *Run) whyUnjudged(e evaluation) error {
+	return cmp.Or(e.unchecked, verdict.Run(e.condition, r.Cluster, r.machine))
+}
+
+// checkJudged is like whyUnjudged, for all conditions that were evaluated in the run.
+func (r *Run) checkJudged() (err error) {
+	for _, e := range r.evaluated {
+		err = cmp.Or(err, r.whyUnjudged(e))
+	}
+	return err
+}
+
+// unjudgedPrefix begins the keys of Coverage that count the runs that couldn't be judged for a condition. The reason
+// follows it.
+func unjudgedPrefix(c script.Condition) string { return fmt.Sprintf("unjudged %q: ", c.String()) }
+
+// addUnjudged adds the conditions for which a finished run couldn't be judged to its coverage.
+func addUnjudged(c Coverage, r *Run) {
+	for _, e := range r.evaluated {
+		if err := r.whyUnjudged(e); err != nil {
+			c[unjudgedPrefix(e.condition)+err.Error()] = 1
+		}
+	}
+}
+
+// Verdict is for a search whose goal When(c) was not reached. It returns an error if that is no pass: if none of the
+// runs could be judged, or if the condition is about safety and the replicas' states couldn't be compared.
+func (r Result) Verdict(c script.Condition) error {
+	if r.Coverage[machineSnapshotsDiffer] > 0 && c.AboutSafety() {
+		return machine.ErrNeedsState
+	}
+	unjudged, commonest := 0, Gap{}
+	add := func(gap Gap) {
+		unjudged += gap.Runs
+		if gap.Runs > commonest.Runs {
+			commonest = gap
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(r.Coverage)) {
+		if reason, is := strings.CutPrefix(key, unjudgedPrefix(c)); is {
+			add(Gap{r.Coverage[key], reason})
+		}
+	}
+	for _, fault := range r.KnownFaults() {
+		add(Gap{fault.Runs, fault.String() + "; do more runs"})
+	}
+	return verdict.Search(r.Runs, unjudged, commonest.Reason)
+}
+
+// Verdict is like Result.Verdict, for an exhaustive search without a Witness.
+func (x Explored) Verdict() error {
+	return verdict.Search(x.States, x.unjudged.Runs, x.unjudged.Reason)
+}

@@ -1,0 +1,95 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/internal/syntax"
+	"glassraft/core/view"
+	"glassraft/fsm"
+)
+
+// A request that the state machine rejects is usually a mistake, after which the script tests less than its author
+// thinks. A script shows that it is none by stating the response: in an expected output, or with a condition that holds
+// only because of it. This file has that rule.
+
+// requestLog holds what a runner knows about rejected requests.
+type requestLog struct {
+	malformed       []malformedRequest // those whose response the script hasn't stated
+	statesRejection bool
+	isReplay        bool // the current command only repeats earlier requests
+}
+
+type malformedRequest struct {
+	handle core.HandleID
+	err    LineError
+}
+
+// CheckRequest returns an error if the key-value store can't parse a request.
+func CheckRequest(request string) error {
+	if err := view.CheckRequest(request); err != nil {
+		return fmt.Errorf("the request %q is malformed: %w", syntax.Clip(request), err)
+	}
+	return nil
+}
+
+// Malformed returns an error for each request so far that the key-value store can't parse, unless the script has stated
+// its response. It needs RecordProblems.
+func (r *Runner) Malformed() (list []LineError) {
+	for _, m := range r.problems.requests.malformed {
+		list = append(list, m.err)
+	}
+	return list
+}
+
+// StatesRejection reports whether the script has stated that a request was rejected. It needs RecordProblems.
+func (r *Runner) StatesRejection() bool { return r.problems.requests.statesRejection }
+
+// recordMalformedRequest records the latest event if it is a malformed request.
+func (r *Runner) recordMalformedRequest() {
+	log := &r.problems.requests
+	e, isProposal := r.history.Event(r.history.At()).(core.Propose)
+	if !isProposal || log.isReplay || !r.checker().JudgesAnswers() {
+		return
+	}
+	if err := CheckRequest(e.Request); err != nil {
+		err = fmt.Errorf("%w\n  If that is intended, state the response once it has arrived, as in: expect %v.answer != ok", err, e.Node)
+		handle := r.cluster().Nodes()[e.Node-1].Asked()
+		log.malformed = append(log.malformed, malformedRequest{handle.ID, LineError{r.problems.line, err}})
+	}
+}
+
+// markRecordedResponses marks the rejections that a command's expected output shows.
+func (r *Runner) markRecordedResponses(command *Command) {
+	const rejected = " answered error"
+	if command.Expected != nil && strings.Contains(*command.Expected, rejected) {
+		r.problems.requests.markStated(func(id core.HandleID) bool {
+			return strings.Contains(*command.Expected, "request "+id.String()+rejected)
+		})
+	}
+}
+
+// markStatedResponses marks each rejection without which a condition that has just held would be false.
+func (r *Runner) markStatedResponses(c Condition) {
+	if r.problems == nil || !c.Mentions("answer") {
+		return
+	}
+	for i, n := range r.cluster().Nodes() {
+		if n.Asked() == nil || n.Asked().Result().Response.Status != fsm.StatusError {
+			continue
+		}
+		accepted := r.situation()
+		accepted.Frame = view.Capture(r.cluster())
+		accepted.Frame.Nodes[i].Asked.Answer = fsm.Response{Status: fsm.StatusOK}.String()
+		if !c.Holds(accepted) {
+			r.problems.requests.markStated(func(id core.HandleID) bool { return id == n.Asked().ID })
+		}
+	}
+}
+
+func (log *requestLog) markStated(isStated func(core.HandleID) bool) {
+	log.statesRejection = true
+	log.malformed = slices.DeleteFunc(log.malformed, func(m malformedRequest) bool { return isStated(m.handle) })
+}

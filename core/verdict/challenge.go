@@ -1,0 +1,47 @@
+package verdict
+
+import (
+	"errors"
+	"fmt"
+
+	"glassraft/core/challenge"
+)
+
+// ErrUnsolved means that a challenge's result or solution doesn't reach its goals.
+var ErrUnsolved = errors.New("the moves don't solve the challenge")
+
+// Moves returns a challenge's result, its solution or its right reason, and whether its script states any of these.
+func Moves(c *challenge.Challenge) (moves []string, stated bool) {
+	if c.Result != nil {
+		return c.Result.Lines, true
+	}
+	for i, reason := range c.Reasons {
+		if reason.Right && c.Solution == nil {
+			return []string{challenge.Claim(i)}, true
+		}
+	}
+	return c.Solution, c.Solution != nil
+}
+
+// Attempt returns the verdict of an attempt that has played the Moves. moveErr is the error of a move that wasn't
+// possible, or nil.
+func Attempt(a *challenge.Attempt, moveErr error) error {
+	if moveErr != nil {
+		return fmt.Errorf("%w: %w", ErrUnsolved, moveErr)
+	}
+	if a.Verdict() != challenge.Solved {
+		return ErrUnsolved
+	}
+	return nil
+}
+
+// Copy returns an error unless the challenge inside a result, which the player can alter, equals one of the originals.
+func Copy(copied *challenge.Definition, originals []*challenge.Definition) error {
+	switch i := copied.Original(originals); {
+	case i < 0:
+		return errors.New("there is no original to compare the result's copy of the challenge with")
+	case !copied.SameAs(originals[i]):
+		return fmt.Errorf("the result's copy of %q differs from the original in %s", originals[i].Title, copied.Differences(originals[i]))
+	}
+	return nil
+}

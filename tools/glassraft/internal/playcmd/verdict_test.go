@@ -1,0 +1,241 @@
+package playcmd_test
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/check"
+	"glassraft/core/clustertest"
+	"glassraft/core/find"
+	"glassraft/core/history"
+	"glassraft/core/script"
+	"glassraft/fsm"
+	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/glassraft/internal/findcmd"
+	"glassraft/tools/glassraft/internal/playcmd"
+	"glassraft/tools/suite"
+)
+
+// input is a scenario for a cluster of three nodes that S1 leads. Commands are separated by semicolons.
+type input struct {
+	options, commands string
+	machine           func() fsm.StateMachine // only Go tests accept one
+	condition         string                  // a script expects it, and a search looks for it
+	challenge         string                  // the lines that make the script a challenge
+
+	stated      string                     // the command that states or expects what has gone wrong
+	expectation func(*clustertest.Cluster) // replaces stated in a Go test, if it must be declared in advance
+	failure     string                     // a pattern for the output of every entry point that fails; "" if none may
+}
+
+func (in input) lines() []string {
+	lines := strings.Split(in.commands+";stabilize", ";")
+	if in.condition != "" {
+		lines = append(lines, "expect "+in.condition)
+	}
+	return lines
+}
+
+func (in input) text() string {
+	start := "glassraft 1\nconfig " + in.options + "\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"
+	return start + strings.Join(in.lines(), "\n") + "\n" + in.challenge
+}
+
+// setup returns the script without its condition, for a search to continue from.
+func (in input) setup() string {
+	in.condition = ""
+	return in.text()
+}
+
+func (in input) sought() string { return cmp.Or(in.condition, "not safe") }
+
+func (in input) history(t *testing.T) *history.History {
+	file, err := script.Parse(in.setup())
+	require.NoError(t, err)
+	runner, err := script.NewRunner(file)
+	require.NoError(t, err)
+	require.Empty(t, runner.Run().Differences)
+	return runner.History()
+}
+
+func (in input) isScript() bool { return in.machine == nil }
+func (in input) isTest() bool   { return in.challenge == "" }
+func (in input) isSetup() bool  { return in.isScript() && in.isTest() }
+func (in input) isRun() bool    { return in.isSetup() && in.condition == "" }
+
+// entryPoint is a way to ask for a verdict.
+type entryPoint struct {
+	accepts  func(input) bool
+	canState bool // it lets the input state what goes wrong
+	ask      func(*testing.T, input) (output string, failed bool)
+}
+
+var entryPoints = map[string]entryPoint{
+	"play": {input.isScript, true, func(t *testing.T, in input) (string, bool) {
+		return runCommand(t, "play", writeFile(t, "case.txt", in.text()))
+	}},
+	"play a saved run": {input.isRun, false, func(t *testing.T, in input) (string, bool) {
+		return runCommand(t, "play", writeFile(t, "case.graft", string(script.Save(in.history(t)))))
+	}},
+	"PlayFolder": {input.isScript, true, func(t *testing.T, in input) (string, bool) {
+		return playFolderOf(t, writeFile(t, "case.txt", in.text()))
+	}},
+	"PlayFolder with a saved run": {input.isRun, false, func(t *testing.T, in input) (string, bool) {
+		return playFolderOf(t, writeFile(t, "case.graft", string(script.Save(in.history(t)))))
+	}},
+	"clustertest": {input.isTest, true, func(t *testing.T, in input) (string, bool) {
+		return suite.Rehearse(t, func(t testing.TB) {
+			var c *clustertest.Cluster
+			if in.machine == nil {
+				c = clustertest.New(t, 3, in.options)
+			} else {
+				c = clustertest.NewOf(t, 3, clustertest.Machine{New: in.machine}, in.options)
+			}
+			if in.expectation != nil && strings.HasSuffix(in.commands, in.stated) {
+				in.expectation(c)
+			}
+			for _, line := range in.lines() {
+				c.Play(line)
+			}
+		})
+	}},
+	"Never": {input.isTest, false, func(t *testing.T, in input) (string, bool) {
+		w := find.Usual().After(in.history(t))
+		w.Machine, w.Events = in.machine, 5
+		return suite.Rehearse(t, func(t testing.TB) { find.Never(t, w, 2, in.sought()) })
+	}},
+	"NeverAgain": {input.isTest, true, func(t *testing.T, in input) (string, bool) {
+		text := in.setup() + "expect " + cmp.Or(in.condition, "term > 100") + "\n"
+		return suite.Rehearse(t, func(t testing.TB) { find.NeverAgain(t, find.World{Machine: in.machine}, text) })
+	}},
+	"find": {input.isSetup, false, func(t *testing.T, in input) (string, bool) {
+		return runCommand(t, "find", "-runs", "2", "-events", "5", "-from", writeFile(t, "case.txt", in.setup()), in.sought())
+	}},
+	"find -depth": {input.isSetup, false, func(t *testing.T, in input) (string, bool) {
+		return runCommand(t, "find", "-depth", "1", "-from", writeFile(t, "case.txt", in.setup()), in.sought())
+	}},
+}
+
+func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
+	t.Parallel()
+	const (
+		noQuorum  = "propose-conf-change 1 v4 v5 v6 v7"
+		challenge = "challenge Elect S2.\nreach S2 leads | leader = S2\nallow campaign any\nallow deliver any\nsolution\n  campaign 2\n"
+	)
+	violation := func(p check.Property, more ...check.Property) func(*clustertest.Cluster) {
+		return func(c *clustertest.Cluster) { c.ExpectViolation(p, more...) }
+	}
+	for name, in := range map[string]input{
+		"a good run":       {commands: "propose 1 set x 1"},
+		"a right solution": {commands: "stabilize", challenge: challenge + "  deliver 2>3\n  deliver 3>2\n"},
+		"a violation": {
+			options: "without=one-vote", commands: "campaign 2;campaign 3",
+			stated: script.ExpectViolation, expectation: violation(check.MonotonicTerm, check.ElectionSafety), failure: "violates Monotonic Term|expect not safe",
+		},
+		"a stale read": {
+			options: "without=read-majority", commands: "partition 1 | 2,3;campaign 2;stabilize;propose 2 set x 2;stabilize;read 1 x",
+			stated: script.ExpectViolation, expectation: violation(check.Linearizability), failure: "The read of x",
+		},
+		"a panic": {
+			commands: "propose-conf-change 1 r2;stabilize;propose-conf-change 1 r3;stabilize;propose-conf-change 1 r1",
+			stated:   script.ExpectPanic, expectation: func(c *clustertest.Cluster) { c.ExpectPanic("removed all voters") }, failure: "removed all voters",
+		},
+		"a wrong solution": {commands: "stabilize", challenge: challenge, failure: "don't solve the challenge"},
+		"a malformed request": {
+			commands: "propose 1 set x 1;propose 1 set x", stated: "expect S1.answer != ok", failure: `"set x" is malformed`,
+		},
+		"a malformed request without a response": {commands: "partition 1 | 2,3;propose 1 set x", failure: `"set x" is malformed`},
+		"the store rejects every request": {
+			commands: "propose 1 count", stated: "expect S1.answer != ok", failure: `"count" is malformed`,
+		},
+		"your state machine rejects every request": {
+			machine: func() fsm.StateMachine { return &refuser{} }, commands: "propose 1 count",
+			stated: "expect S1.answer != ok", failure: "rejected every request",
+		},
+		"a recovery that isn't promised":   {commands: noQuorum, condition: "S1.joint and recovers", failure: "recovers can't be checked"},
+		"the negation of that recovery":    {commands: noQuorum, condition: "not recovers", failure: "recovers can't be checked"},
+		"a property that isn't checked":    {commands: "stabilize", condition: "violated(Determinism) = 0", failure: `violated\(Determinism\) can't be checked`},
+		"the negation of that property":    {commands: "stabilize", condition: "not violated(Determinism) = 0", failure: `violated\(Determinism\) can't be checked`},
+		"answers that have no model":       {options: "machine=appender", commands: "stabilize", condition: "violated(Linearizability) = 0", failure: "can't be checked"},
+		"a value that can't be read":       {options: "machine=appender", commands: "stabilize", condition: "not any.value(x) = 1", failure: "needs a method Get"},
+		"a comparison that can never fail": {commands: "stabilize", condition: "term >= 0", failure: "can never fail"},
+		"a comparison that can never hold": {commands: "stabilize", condition: "term < 0", failure: "can never hold"},
+	} {
+		for way, entry := range entryPoints {
+			if !entry.accepts(in) {
+				continue
+			}
+			t.Run(name+"/"+way, func(t *testing.T) {
+				t.Parallel()
+				output, failed := entry.ask(t, in)
+				require.Equal(t, in.failure != "", failed, output)
+				require.Regexp(t, in.failure, output)
+				if in.stated != "" && entry.canState {
+					stating := in
+					stating.commands += ";stabilize;" + in.stated
+					output, failed = entry.ask(t, stating)
+					require.False(t, failed, "%s\n%s", in.stated, output)
+				}
+			})
+		}
+	}
+}
+
+// refuser rejects every request.
+type refuser struct{ applied uint64 }
+
+func (r *refuser) Apply(index uint64, _ []byte) (fsm.Response, error) {
+	if index <= r.applied {
+		return fsm.Response{}, fsm.ErrAlreadyApplied
+	}
+	r.applied = index
+	return fsm.Response{Status: fsm.StatusError, Value: "unknown command"}, nil
+}
+
+func (r *refuser) Snapshot() ([]byte, error) { return fmt.Append(nil, r.applied), nil }
+func (r *refuser) LastApplied() uint64       { return r.applied }
+
+func (r *refuser) Restore(snapshot []byte) error {
+	_, err := fmt.Sscan(string(snapshot), &r.applied)
+	return err
+}
+
+func writeFile(t *testing.T, name, content string) string {
+	path := filepath.Join(t.TempDir(), name)
+	require.NoError(t, os.WriteFile(path, []byte(content), 0o600))
+	return path
+}
+
+func runCommand(t *testing.T, args ...string) (output string, failed bool) {
+	var out strings.Builder
+	program := cli.Program{Subcommands: []cli.Subcommand{playcmd.Subcommand, findcmd.Subcommand}}
+	status := program.Run(t.Context(), args, &out, &out)
+	return out.String(), status != cli.StatusOK
+}
+
+const folderVariable = "GLASSRAFT_TEST_FOLDER"
+
+// playFolderOf calls PlayFolder for a file's folder. It needs a process of its own, because a subtest that fails also
+// fails its parents.
+func playFolderOf(t *testing.T, path string) (output string, failed bool) {
+	cmd := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestPlayFolderInAChildProcess$")
+	cmd.Env = append(os.Environ(), folderVariable+"="+filepath.Dir(path))
+	printed, err := cmd.CombinedOutput()
+	require.NotNil(t, cmd.ProcessState, err)
+	return string(printed), err != nil
+}
+
+func TestPlayFolderInAChildProcess(t *testing.T) {
+	folder := os.Getenv(folderVariable)
+	if folder == "" {
+		t.Skip("only playFolderOf runs this")
+	}
+	clustertest.PlayFolder(t, folder)
+}
