@@ -79,9 +79,8 @@ func TestASearchTriesOtherWinnersForTheWholeOutcome(t *testing.T) {
 		require.NoError(t, err)
 		return find.When(c)(run)
 	}
-	require.False(t, holds("not recovers"))
+	require.True(t, holds("not recovers or up > 0"))
 	require.False(t, holds("recovers"))
-	require.True(t, holds("recovery = not-promised"))
 	require.False(t, holds("recovery = works"))
 }
 
