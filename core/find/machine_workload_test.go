@@ -107,7 +107,7 @@ func TestLateBugsOfAMachineAreFound(t *testing.T) {
 			test := never(t, ageingWorld(bug, 30), failure)
 			require.Contains(t, test.errors, "requests on a single node")
 			require.Contains(t, test.errors, want)
-			require.NotContains(t, test.logs, "#run2")
+			require.NotContains(t, test.logs, "#run4")
 			_, text, _ := strings.Cut(test.errors, "\n\n")
 			require.InDelta(t, 30, strings.Count(text, "\npropose "), 1)
 
@@ -171,12 +171,12 @@ func TestValueAsksTheMachine(t *testing.T) {
 	t.Parallel()
 	test := never(t, ageingWorld("", 0), "any.value(a) = 1")
 	require.Contains(t, test.errors, "= 1 in run ")
-	require.NotContains(t, test.logs, "#run2")
+	require.NotContains(t, test.logs, "#run4")
 	require.Contains(t, never(t, ageingWorld("knows one key", 0), "any.value(b) = 1").errors, "panicked in value(b)")
 	require.Contains(t, never(t, lockWorld(""), "not any.value(a) = 1").errors, "value(a) needs a method Get")
 }
 
 func TestAFindThatThePageCanShowHasALink(t *testing.T) {
 	t.Parallel()
-	require.Regexp(t, "(?s)doesn't have your state machine.*#run2", never(t, ageingWorld("", 0), "term > 0").logs)
+	require.Regexp(t, "(?s)doesn't have your state machine.*#run4", never(t, ageingWorld("", 0), "term > 0").logs)
 }

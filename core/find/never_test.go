@@ -89,7 +89,7 @@ func (t *transcript) Errorf(format string, args ...any) { t.Logf(format, args...
 func TestNeverPrintsTheFailureBeforeTheStatistics(t *testing.T) {
 	t.Parallel()
 	for name, row := range map[string]struct{ condition, want string }{
-		"the condition holds": {"S1.role = leader", `^S1.role = leader in run 1\. (?s:.*)\nexpect S1.role = leader\n+To see event .*\nhttp.*#run2\..*\n1 run with `},
+		"the condition holds": {"S1.role = leader", `^S1.role = leader in run 1\. (?s:.*)\nexpect S1.role = leader\n+To see event .*\nhttp.*#run4\..*\n1 run with `},
 		"no run has the node": {"S7.term > 1000", `^.*S7.*\n1 run with `},
 	} {
 		t.Run(name, func(t *testing.T) {

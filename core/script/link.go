@@ -11,10 +11,7 @@ import (
 const LinkLengthMax = 16_000
 
 // RunLink returns the URL fragment that opens a run in the web app. short is the result of SaveShort.
-func RunLink(short []byte) string {
-	text, _ := unpackShort(short) // The version doesn't matter for a link that can't be opened.
-	return "run" + versionOf([]byte(text)) + "." + LinkData(short)
-}
+func RunLink(short []byte) string { return "run" + saveVersion + "." + LinkData(short) }
 
 // LinkData encodes the data of a link as URL-safe base64, prefixed with the encoded length and a full stop.
 // It may append a zero byte, which the reader of the data must ignore.

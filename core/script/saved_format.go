@@ -45,23 +45,11 @@ const (
 	SaveBytesMax = 64 << 20
 )
 
-// saveVersions are the versions of the format that Load reads.
-var saveVersions = []string{"1", "2", "3", "4"}
+// saveVersion is the version of the format that Save writes.
+const saveVersion = "4"
 
-// versionOf returns the lowest version of the format that can hold the lines, so that earlier releases can open as many
-// runs as possible.
-func versionOf(lines []byte) string {
-	has := func(keyword string) bool {
-		return bytes.HasPrefix(lines, []byte(keyword+" ")) || bytes.Contains(lines, []byte("\n"+keyword+" "))
-	}
-	switch {
-	case has(actorKeyword), has(scheduleKeyword), has(scriptsKeyword):
-		return "4"
-	case has(core.KindSetOptions.String()), has(whatIfKeyword), bytes.Contains(lines, []byte(" weather=true\n")):
-		return "3"
-	}
-	return "2"
-}
+// saveVersions are the versions of the format that Load reads.
+var saveVersions = []string{"1", "2", "3", saveVersion}
 
 // ErrDamaged is returned for data that Save didn't write, or that was changed since.
 var ErrDamaged = errors.New("damaged history")
@@ -126,7 +114,7 @@ func unpack(saved []byte) (text string, isCut bool, err error) {
 	}
 	version, rest, _ := strings.Cut(rest, " ")
 	if !slices.Contains(saveVersions, version) {
-		return "", false, fmt.Errorf("the saved run has version %q, but this program only reads versions 1 to %s", version, slices.Max(saveVersions))
+		return "", false, fmt.Errorf("the saved run has version %q, but this program only reads versions 1 to %s", version, saveVersion)
 	}
 	sum, size, _ := strings.Cut(rest, " ")
 	sum, hasSum := strings.CutPrefix(sum, "crc32=")

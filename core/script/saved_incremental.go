@@ -22,7 +22,6 @@ type Saver struct {
 	sum         uint32
 	length      int
 	flushWriter *flate.Writer
-	version     string // the version of the format that the flushed text needs
 
 	// tail is the uncompressed text after flushed. Each save compresses it again, using the end of the
 	// flushed text as the dictionary, which a decompressor has in its window at that point.
@@ -60,7 +59,7 @@ func (s *Saver) Bytes() []byte {
 
 	var out bytes.Buffer
 	sum := crc32.Update(s.sum, crc32.IEEETable, last)
-	fmt.Fprintf(&out, "%s %s crc32=%08x bytes=%d\n", saveMagic, max(s.version, versionOf(last)), sum, s.length+len(last))
+	fmt.Fprintf(&out, "%s %s crc32=%08x bytes=%d\n", saveMagic, saveVersion, sum, s.length+len(last))
 	out.Write(s.flushed.Bytes())
 	if s.tailWriter == nil {
 		s.tailWriter = newCompressor(&out, s.dictionary)
@@ -80,7 +79,6 @@ func (s *Saver) flush() {
 	mustWrite(s.flushWriter.Flush())
 	s.sum = crc32.Update(s.sum, crc32.IEEETable, s.tail)
 	s.length += len(s.tail)
-	s.version = max(s.version, versionOf(s.tail))
 	s.dictionary = append(s.dictionary[:0], s.tail[len(s.tail)-tailBytesMax:]...)
 	s.tail, s.tailWriter = s.tail[:0], nil
 }

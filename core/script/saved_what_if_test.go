@@ -2,7 +2,6 @@ package script_test
 
 import (
 	"errors"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -33,27 +32,6 @@ func forked(t *testing.T, second core.Event) *history.History {
 func preVoteOn(t *testing.T) (changes core.OptionChanges) {
 	require.NoError(t, changes.SetOption("prevote", "true"))
 	return changes
-}
-
-func TestOnlyARunThatNeedsVersion3HasIt(t *testing.T) {
-	t.Parallel()
-	asked, long := forked(t, core.Crash{Node: 2}), forked(t, core.SetOptions{Options: preVoteOn(t)})
-	require.NoError(t, asked.SetWhatIf(history.WhatIf{Fork: 1, End: 2, Changes: preVoteOn(t)}))
-	for i := range 3000 { // A Saver compresses the start of such a run only once.
-		_, err := long.Do(core.Wait{Until: core.Time(i + 1)})
-		require.NoError(t, err)
-	}
-	for h, version := range map[*history.History]string{
-		forked(t, core.Propose{Node: 1, Request: "set x with what-if "}): "2",
-		forked(t, core.SetOptions{Options: preVoteOn(t)}):                "3",
-		asked: "3",
-		long:  "3",
-	} {
-		for _, saved := range [][]byte{script.Save(h), script.SaveOnBranch(h)} {
-			require.True(t, strings.HasPrefix(string(saved), "glassraft history "+version+" "))
-		}
-		require.True(t, strings.HasPrefix(script.RunLink(script.SaveShort(h)), "run"+version+"."))
-	}
 }
 
 func TestAQuestionIsSavedWithItsRun(t *testing.T) {

@@ -13,7 +13,7 @@ const damaged = "this link cannot be opened: it was damaged on its way; ask for 
 
 func TestALinkEndsInALetterOrDigit(t *testing.T) {
 	t.Parallel()
-	for saved, want := range map[string]string{"abc": "run2.4.YWJj", "ab>": "run2.6.YWI-AA", "ab?": "run2.6.YWI_AA"} {
+	for saved, want := range map[string]string{"abc": "run4.4.YWJj", "ab>": "run4.6.YWI-AA", "ab?": "run4.6.YWI_AA"} {
 		fragment, err := link.Wrap([]byte(saved))
 		require.NoError(t, err)
 		require.Equal(t, want, fragment)
