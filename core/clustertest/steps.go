@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/internal/ledger"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
@@ -146,6 +147,7 @@ func (c *Cluster) isFollowed(leader *core.Node) bool {
 // runUntil applies the events that the scheduler picks until holds returns true. If virtual time stops advancing, the
 // history's limit on the number of events ends the loop.
 func (c *Cluster) runUntil(what string, holds func() bool) error {
+	defer c.runner.SetActor(history.UserScript)
 	waitMax := c.waitMax()
 	deadline := c.cluster().Now() + waitMax
 	for !holds() {
@@ -156,6 +158,7 @@ func (c *Cluster) runUntil(what string, holds func() bool) error {
 		case c.cluster().Now() > deadline:
 			return fmt.Errorf("still waiting for %s after %v", what, waitMax)
 		}
+		c.runner.SetActor(history.Scheduled(c.runner.Weather(), e).Actor) // Random faults repair only their own.
 		if err := c.execute(script.Do{Event: e}).Err; err != nil {
 			return err
 		}

@@ -30,7 +30,7 @@ func (a Actor) Prepares() bool { return a == FirstLeader || a == GivenLogs }
 type Origin struct {
 	Actor Actor
 	// Schedule has the settings of the hostility command that was in force, whether or not they caused the event.
-	// History.Origin returns calm weather as the zero Weather.
+	// History.Origin returns calm weather as the zero Weather, and no weather with Spares.
 	Schedule schedule.Options
 }
 
@@ -51,6 +51,9 @@ func (h *History) Origin(id EventID) Origin {
 	return Origin{n.actor, *n.schedule}
 }
 
+// UserFaults returns the faults at the current position that aren't random ones, for schedule.Weather.Spares.
+func (h *History) UserFaults() *schedule.UserFaults { return h.tree[h.at].userFaults }
+
 // IsAction reports whether an event interferes with the cluster, as a fault, a repair or a request does, whoever caused
 // it. Routine work (schedule.IsRoutine) doesn't, and nor does a snapshot that the scheduler took or may have taken.
 func (h *History) IsAction(id EventID) bool {
@@ -67,6 +70,7 @@ func (h *History) IsAction(id EventID) bool {
 // shareSchedule returns the value of treeNode.schedule for an event after the current one. The settings rarely change,
 // so an event normally shares them with its parent.
 func (h *History) shareSchedule(o schedule.Options) *schedule.Options {
+	o.Weather.Spares = nil
 	if o.Weather.Hostility == schedule.Calm {
 		o.Weather = schedule.Weather{}
 	}

@@ -45,8 +45,8 @@ func ParseHostility(s string) (Hostility, error) {
 // weather can break is repaired and stays repaired, so the cluster must also make progress. Calm weather neither breaks
 // nor repairs anything.
 //
-// Rough and cruel weather override what the user does: if the user crashes a node that should be up, the node is
-// restarted. The same goes for cut links, pauses, and clock and disk speeds. The weather doesn't release held messages.
+// Rough and cruel weather can't tell who caused a fault, so they also repair the user's crashes, cut links, pauses, and
+// clock and disk speeds, unless Spares lists them. The weather doesn't release held messages.
 // It leaves the settings of individual links alone, except when it changes the default link settings without
 // KeepsLinks, which resets every link.
 type Weather struct {
@@ -56,7 +56,11 @@ type Weather struct {
 	// KeepsLinks adds the message faults to core.Cluster.ChosenLink instead of to the cluster's first link settings. Even
 	// calm weather then removes the faults that an earlier weather has added in this way.
 	KeepsLinks bool
+	Spares     *UserFaults // the faults that the weather must leave in place; see history.History.UserFaults
 }
+
+// normalSpeed is the speed of a clock or a disk that has no fault.
+const normalSpeed core.Permille = 1000
 
 // faultInterval is the weather's time step: the weather is constant within each interval. An interval is about as long
 // as an election, so that faults happen before, during and after elections.
@@ -79,6 +83,7 @@ const (
 	nodeUp nodeState = iota
 	nodeDown
 	nodePaused
+	nodeLeftAlone // the user has crashed or paused the node
 )
 
 // linkSettings returns the settings for all links: base, with the weather's message faults added. In lossy weather
@@ -149,7 +154,7 @@ func (w Weather) partitionSide(interval uint64, id core.NodeID) bool {
 
 // nodeFaults returns a node's state during an interval.
 func (w Weather) nodeFaults(interval uint64, id core.NodeID) nodeFaults {
-	f := nodeFaults{clockSpeed: 1000, diskSpeed: 1000}
+	f := nodeFaults{clockSpeed: normalSpeed, diskSpeed: normalSpeed}
 	switch w.Hostility {
 	case Rough:
 		const crashOneIn = 8
@@ -202,7 +207,7 @@ func (w Weather) nextChange(c *core.Cluster, first dueEvent) (core.Time, bool) {
 // Next returns the weather's next fault or repair at the cluster's current time, or nil if there is none.
 func (w Weather) Next(c *core.Cluster) core.Event { return w.reconcile(c, c.Now()) }
 
-// Undoes reports whether the weather controls what an event changes, and would therefore undo it.
+// Undoes reports whether the weather controls what an event changes, and would undo it if it weren't in Spares.
 func (w Weather) Undoes(e core.Event) bool {
 	switch e.(type) {
 	case core.SetLink:
@@ -234,11 +239,11 @@ func (w Weather) reconcile(c *core.Cluster, t core.Time) core.Event {
 		return nil // this weather doesn't control crashes and cuts
 	}
 	side := func(id core.NodeID) bool { return effective.partitionSide(interval, id) }
-	if e := reconcilePartition(c, side); e != nil {
+	if e := reconcilePartition(c, side, w.Spares); e != nil {
 		return e
 	}
 	for _, n := range c.Nodes() {
-		f := effective.nodeFaults(interval, n.ID())
+		f := w.Spares.overrule(effective.nodeFaults(interval, n.ID()), n)
 		switch {
 		case f.state == nodeDown && n.Up():
 			return w.crashEvent(n, f.crashKind, t)
@@ -246,7 +251,7 @@ func (w Weather) reconcile(c *core.Cluster, t core.Time) core.Event {
 			continue // the node is already down, so its clock and disk speeds don't matter
 		case n.DownReason() != "" && n.Options() != n.Options().Mended():
 			continue // leave the node down: with a buggy driver it could panic at every restart, and time would never advance
-		case !n.Up():
+		case !n.Up() && f.state != nodeLeftAlone:
 			return core.Restart{Node: n.ID()}
 		case f.state == nodePaused && !n.Paused():
 			return core.Pause{Node: n.ID()}
@@ -261,10 +266,11 @@ func (w Weather) reconcile(c *core.Cluster, t core.Time) core.Event {
 	return nil
 }
 
-// reconcilePartition returns an event that cuts exactly the links between the two sides, or nil if
-// exactly those are cut already.
-func reconcilePartition(c *core.Cluster, side func(core.NodeID) bool) core.Event {
-	differs, anyCut := false, false
+// reconcilePartition returns an event that helps to cut exactly the user's links and those between the two sides, or nil
+// if exactly those are cut already.
+func reconcilePartition(c *core.Cluster, side func(core.NodeID) bool, spared *UserFaults) core.Event {
+	var differing core.LinkID // the last link that must change
+	anyCut := false
 	var members []core.NodeID
 	for _, n := range c.Nodes() {
 		if side(n.ID()) {
@@ -276,21 +282,34 @@ func reconcilePartition(c *core.Cluster, side func(core.NodeID) bool) core.Event
 			if from == to {
 				continue
 			}
-			_, cut, err := c.Link(core.LinkID{From: from.ID(), To: to.ID()})
-			if err != nil {
-				panic("invariant: two nodes have a link: " + err.Error())
+			id := core.LinkID{From: from.ID(), To: to.ID()}
+			want := slices.Contains(members, id.From) != slices.Contains(members, id.To) || spared.cuts(id)
+			if isCut(c, id) != want {
+				differing = id
 			}
-			want := slices.Contains(members, from.ID()) != slices.Contains(members, to.ID())
-			differs, anyCut = differs || cut != want, anyCut || want
+			anyCut = anyCut || want
 		}
 	}
+	oneByOne := spared.AreUndoneBy(core.Heal{}) // Partition, too, would repair links that the user has cut.
 	switch {
-	case !differs:
+	case differing == core.LinkID{}:
 		return nil
+	case oneByOne && isCut(c, differing):
+		return core.Heal(differing)
+	case oneByOne:
+		return core.Cut(differing)
 	case !anyCut:
 		return core.Heal{}
 	}
 	return core.Partition{Groups: [][]core.NodeID{members}}
+}
+
+func isCut(c *core.Cluster, id core.LinkID) bool {
+	_, cut, err := c.Link(id)
+	if err != nil {
+		panic("invariant: two nodes have a link: " + err.Error())
+	}
+	return cut
 }
 
 // crashEvent returns a crash of the given kind. It falls back to core.CrashLost if the disk hangs, or if a torn write

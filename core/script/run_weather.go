@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/schedule"
 )
 
@@ -13,39 +14,43 @@ func (r *Runner) setWeather(a SetWeather) {
 	c := r.cluster()
 	wasHealed := r.healedLink != nil && *r.healedLink == c.ChosenLink()
 	hasChangedLinks := schedule.HasCustomLinks(c) || schedule.HasChosenLink(c) && !wasHealed
-	r.replacesLinks = a.ReplacesLinks
+	r.replacesLinks = a.ReplacesLinks || r.hasOldWeather()
 	r.weather = schedule.Options{
 		Weather: schedule.Weather{
 			Hostility:  a.Hostility,
 			Seed:       cmp.Or(a.Seed, r.history.Config().Seed),
 			Until:      c.Now() + cmp.Or(a.For, WithinUsual),
-			KeepsLinks: a.KeepsLinks || a.Hostility == schedule.Calm || hasChangedLinks && !a.ReplacesLinks,
+			KeepsLinks: a.KeepsLinks || a.Hostility == schedule.Calm || hasChangedLinks && !r.replacesLinks,
 		},
 		CompactAfter: a.CompactAfter,
 	}
 }
 
+// hasOldWeather reports whether hostility has its meaning of release 1.6: it replaces the user's link settings, and
+// goes on repairing every fault after its period.
+func (r *Runner) hasOldWeather() bool { return r.file.Meanings.UpTo(Meanings16) }
+
 // endWeatherIfRepaired makes the weather calm if its period is over and nothing is left to repair. Otherwise it would
-// go on repairing whatever the user breaks.
+// go on undoing the user's link settings.
 func (r *Runner) endWeatherIfRepaired() {
-	w, c := &r.weather.Weather, r.cluster()
-	if w.Hostility != schedule.Calm && c.Now() >= w.Until && w.Next(c) == nil {
-		w.Hostility, w.KeepsLinks = schedule.Calm, true
+	w, c := r.Weather().Weather, r.cluster()
+	if w.Hostility != schedule.Calm && c.Now() >= w.Until && w.Next(c) == nil && !r.hasOldWeather() {
+		r.weather.Weather.Hostility, r.weather.Weather.KeepsLinks = schedule.Calm, true
 	}
 }
 
 // yieldWeatherTo prepares for the event of a command, so that the weather doesn't undo it when it shouldn't.
 func (r *Runner) yieldWeatherTo(e core.Event) error {
-	w, c := r.weather.Weather, r.cluster()
-	if !w.Undoes(e) {
+	w, c := r.Weather().Weather, r.cluster()
+	if !w.Undoes(e) || r.actor == history.Faults || r.hasOldWeather() {
 		return nil
 	}
-	// A Go test passes the scheduler's events to the runner as commands.
+	// A command that is the weather's next event, too, stands in for it.
 	isScheduled := func() bool { next := w.Next(c); return next != nil && next.String() == e.String() }
 	if c.Now() >= w.Until {
-		// A run command may have stopped just before the repairs, which can't tell this fault from the random ones.
+		// A run command may have stopped just before the repairs, which come first.
 		isRepaired := func(*core.Cluster) bool { return w.Next(c) == nil || isScheduled() }
-		done, err := r.weather.Run(c, r.doScheduled, isRepaired, runEventsMax)
+		done, err := r.Weather().Run(c, r.doScheduled, isRepaired, runEventsMax)
 		r.endWeatherIfRepaired()
 		return convertCapError(done, err)
 	}

@@ -58,11 +58,6 @@ func TestTheUsersFaultsStayOnceTheRandomOnesHaveEnded(t *testing.T) {
 	}
 }
 
-func TestFaultsDuringThePeriodAreRepaired(t *testing.T) {
-	t.Parallel()
-	playThree(t, "", "hostility rough for=1s; crash 1; run for 2s; expect up = 3")
-}
-
 func TestCompactionOutlastsTheRandomFaults(t *testing.T) {
 	t.Parallel()
 	r := playThree(t, "", "hostility rough for=1s compact-after=5; run for 2s; crash 1")

@@ -103,7 +103,7 @@ func TestAnEventKeepsItsFirstOrigin(t *testing.T) {
 	t.Parallel()
 	h := runOf(t, "add-nodes 3 voters=(1,2,3)\ncrash 1\n")
 	require.NoError(t, h.Back())
-	_, err := h.DoAs(history.Origin{Actor: history.Faults}, core.Crash{Node: 1})
+	_, err := h.DoAs(history.Origin{Actor: history.Setup}, core.Crash{Node: 1})
 	require.NoError(t, err)
 	require.Equal(t, history.UserScript, h.Origin(h.At()).Actor)
 }

@@ -2,6 +2,7 @@ package command
 
 import (
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/schedule"
 )
 
@@ -13,8 +14,9 @@ const (
 
 // faultSeed chooses the seed for random faults that start now. For the Rough level, it looks for the first seed that
 // causes a crash or a partition within firstFaultWithin, so that the user soon sees a fault. Other levels get seed 1.
-func faultSeed(c *core.Cluster, level schedule.Hostility, duration core.Time) uint64 {
-	w := schedule.Weather{Hostility: level, Seed: 1, Until: c.Now() + duration, KeepsLinks: true}
+func faultSeed(h *history.History, level schedule.Hostility, duration core.Time) uint64 {
+	c := h.Cluster()
+	w := schedule.Weather{Hostility: level, Seed: 1, Until: c.Now() + duration, KeepsLinks: true, Spares: h.UserFaults()}
 	for level == schedule.Rough && w.Seed < seedsMax && !hasEarlyFault(c, w) {
 		w.Seed++
 	}
@@ -30,7 +32,7 @@ func hasEarlyFault(start *core.Cluster, w schedule.Weather) bool {
 		if !ok || schedule.Due(c, e) > start.Now()+firstFaultWithin {
 			return false
 		}
-		if e.Kind() == core.KindCrash || e.Kind() == core.KindPartition {
+		if e.Kind() == core.KindCrash || e.Kind() == core.KindPartition || e.Kind() == core.KindCut {
 			return true
 		}
 		_, err = c.Do(e)

@@ -2,6 +2,7 @@ package command
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -154,7 +155,7 @@ func (m *Model) setFaults(v action.Values) ([]script.Action, error) {
 		if err := cmp.Or(levelErr, durationErr); err != nil {
 			return nil, err
 		}
-		faults.Hostility, faults.Seed, faults.For = level, faultSeed(m.session.History().Cluster(), level, duration), duration
+		faults.Hostility, faults.Seed, faults.For = level, faultSeed(m.session.History(), level, duration), duration
 	}
 	var commands []script.Action
 	if m.session.History().Cluster().ChosenLink() != usual {
@@ -196,12 +197,20 @@ func (m *Model) repairCommands(link core.Link) ([]script.Action, error) {
 		repairs = append(repairs, core.SetLink{Link: link, ByWeather: c.ChosenLink() == link})
 	}
 	if m.hostility() >= schedule.Rough {
-		if m.hasCutLink() {
+		own := m.session.History().UserFaults()
+		if own.AreUndoneBy(core.Heal{}) {
+			for _, id := range c.LinksApart() {
+				if _, isCut, _ := c.Link(id); isCut {
+					repairs = append(repairs, core.Heal(id))
+				}
+			}
+		} else if m.hasCutLink() {
 			repairs = append(repairs, core.Heal{})
 		}
 		for _, n := range c.Nodes() {
 			repairs = append(repairs, nodeRepairs(n)...)
 		}
+		repairs = slices.DeleteFunc(repairs, own.AreUndoneBy)
 	}
 	commands, err := action.Events(repairs...)
 	return append(commands, script.SetWeather{CompactAfter: m.session.Weather().CompactAfter}), err
