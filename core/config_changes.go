@@ -13,6 +13,18 @@ type OptionChanges struct {
 	values      Options
 }
 
+// ChangesFrom returns changes that turn both the options from and those of BaseConfig into o.
+func (o Options) ChangesFrom(from Options) OptionChanges {
+	changes, base := OptionChanges{values: o}, BaseConfig().Options
+	old, usual := from.settings(), base.settings()
+	for i, each := range o.settings() {
+		if each.text() != old[i].text() || each.text() != usual[i].text() {
+			changes.changedMask |= 1 << i
+		}
+	}
+	return changes
+}
+
 // SetOption sets the new value of an option, like Options.SetOption.
 func (c *OptionChanges) SetOption(name, value string) error {
 	if err := c.values.SetOption(name, value); err != nil {

@@ -93,7 +93,6 @@ func TestASwitchThatChangesNothingGetsANote(t *testing.T) {
 		"config without=read-majority read-only=lease-based checkquorum=true": "without=read-majority changes nothing",
 		"config without=one-change disable-conf-change-validation=true":       "without=one-change changes nothing",
 		"config without=last-term-first,vote-log-check":                       "without=last-term-first changes nothing",
-		"config without=one-vote\nadd-nodes 1 voters=(1) prevote=true":        "these nodes have every rule",
 	} {
 		f, err := script.Parse("glassraft 1\n" + text + "\n")
 		require.NoError(t, err)

@@ -20,7 +20,7 @@ func (p performer) perform(action script.Action) error {
 	var err error
 	switch a := action.(type) {
 	case script.Do:
-		err = p.do(withoutDelay(a.Event))
+		err = p.do(withoutDelay(a.EventIn(p.cluster)))
 	case script.TickTimeout:
 		options := p.cluster.Nodes()[a.Node-1].Options()
 		ticks := options.HeartbeatTick

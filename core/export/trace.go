@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"glassraft/core"
+	"glassraft/core/script"
 )
 
 // These types define the JSON of one line of a trace. Other programs rely on the field
@@ -52,7 +53,7 @@ func Trace(w io.Writer, config core.Config, events []core.Event) error {
 	lines.SetEscapeHTML(false)
 	err = replay(c, events, func(n int, e core.Event, effects core.Effects) error {
 		line := traceLine{
-			Event: n, Time: c.Now(), Script: e.String(), Kind: e.Kind().String(),
+			Event: n, Time: c.Now(), Script: script.LineOf(e, c.Options()), Kind: e.Kind().String(),
 			Effects: make([]traceEffect, len(effects)),
 		}
 		for i, fx := range effects {

@@ -25,7 +25,7 @@ func (f *File) withQuotedControls() *File {
 		text := textfile.WithUnixNewlines(lines)
 		if !f.Interaction && Escaped(text) != text {
 			clear(lines)
-			lines[0] = c.source()
+			lines[0] = f.source(c)
 			lines[len(lines)-1] += "\n"
 		}
 	}

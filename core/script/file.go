@@ -57,12 +57,16 @@ type Command struct {
 	end, outputEnd int
 }
 
-// source returns the command in script syntax, without its comment and its expected output.
-func (c *Command) source() string {
-	if c.You {
-		return youVerb + " " + c.Action.String()
+// source returns a command of the file in script syntax, without its comment and its expected output.
+func (f *File) source(c Command) string {
+	text := c.Action.String()
+	if do, is := c.Action.(Do); is && do.options == (core.OptionChanges{}) {
+		text = LineOf(do.Event, f.Config.Options)
 	}
-	return c.Action.String()
+	if c.You {
+		return youVerb + " " + text
+	}
+	return text
 }
 
 // Text returns the script's text with Unix newlines.
@@ -106,8 +110,8 @@ func (e LineError) Unwrap() error { return e.Err }
 func Format(config core.Config, events []core.Event) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s %s\n%s%v\n", versionVerb, version, configVerb, config)
-	for _, e := range events {
-		b.WriteString(e.String() + "\n")
+	for _, line := range LinesOf(config, events) {
+		b.WriteString(line + "\n")
 	}
 	return b.String()
 }
@@ -125,7 +129,7 @@ func (f *File) String() string {
 			}
 			continue
 		}
-		b.WriteString(c.source() + "\n")
+		b.WriteString(f.source(c) + "\n")
 	}
 	return b.String() + f.Closing
 }

@@ -41,7 +41,7 @@ func play(plan []reign, logs []Log, config core.Config, newObserver func() core.
 	if options != config.Options {
 		nodes.Options = &options
 	}
-	r.do("%v", nodes)
+	r.do("%s", script.LineOf(nodes, config.Options))
 
 	before := make([]Log, len(logs))
 	for _, next := range plan {

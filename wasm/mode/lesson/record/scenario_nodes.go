@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/script"
 )
 
 // This file replaces the nodes in Scenario's commands with variables. It also writes the lines that make a repeat wait
@@ -26,7 +27,7 @@ var numbers = regexp.MustCompile(`\d+=?`)
 
 // withVariables returns an event's command, with variables for its nodes.
 func (s *scenario) withVariables(e core.Event) string {
-	line, left := e.String(), nodeArguments(e)
+	line, left := script.LineOf(e, s.cluster.Options()), nodeArguments(e)
 	if e.Kind() == core.KindCompact { // Without an index, it compacts up to the snapshot.
 		line = line[:strings.LastIndex(line, " ")]
 	}
