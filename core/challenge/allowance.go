@@ -18,7 +18,8 @@ import (
 // ("allow crash (2,3)"), or an action on any matching message ("allow drop 1>2").
 type allowance struct {
 	script.Allow
-	example script.Action // a sample move; see Challenge.AllowedActions
+	example  script.Action // a sample move; see Challenge.AllowedActions
+	meanings script.Meanings
 
 	nodes           []core.NodeID // the nodes that the player can choose from; nil if there is no such choice
 	leaderOnly      bool          // the node must consider itself the leader
@@ -47,9 +48,9 @@ func (c *Challenge) AllowedActions() []script.Action {
 	return actions
 }
 
-func parseAllowance(allow script.Allow) (allowance, error) {
+func parseAllowance(allow script.Allow, m script.Meanings) (allowance, error) {
 	verb, rest, _ := strings.Cut(allow.Pattern, " ")
-	a := allowance{Allow: allow, verb: verb}
+	a := allowance{Allow: allow, meanings: m, verb: verb}
 	if isAboutMessages(verb) {
 		a.example = script.Do{Event: messageVerbs[verb](core.MsgID{})}
 		err := a.parseMessages(strings.Split(rest, " "))
@@ -70,7 +71,7 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 			a.nodes = append(a.nodes, id+1)
 		}
 	}
-	action, err := script.ParseCommand(a.command(1, 1))
+	action, err := script.ParseCommandAs(m, a.command(1, 1))
 	_, lacksVerb := parseNode(verb)
 	if err != nil && (lacksVerb || verb == "all" || a.nodes == nil && strings.Contains(first, ",")) {
 		return a, fmt.Errorf("%q is not a move; write a line for each kind of move, such as allow campaign any or allow 2 times crash (1,2)", allow.Pattern)

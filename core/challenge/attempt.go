@@ -111,7 +111,7 @@ func (a *Attempt) Play(run Run, text string) (*Attempt, error) {
 	if a.Challenge.Quiz != nil {
 		return a.playQuiz(text)
 	}
-	text = canonical(text)
+	text = a.Challenge.canonical(text)
 	for i, reason := range a.Challenge.Reasons {
 		if text == Claim(i) && a.Verdict() != Solved && a.Last.reason == nil {
 			words := say.Fill("Impossible, because {reason}", reason.Text)
@@ -216,7 +216,7 @@ func (a *Attempt) Texts() []string {
 // nameLengthMax is the longest name of a player in a result, in characters.
 const nameLengthMax = 100
 
-// Result returns the attempt as a script to hand in: the challenge, the player's name and the moves.
+// Result returns the attempt as a script to hand in: the challenge, its meanings, the player's name and the moves.
 func (a *Attempt) Result(name string) string { return a.Challenge.ResultOf(name, a.Texts()) }
 
 // ResultOf is like Attempt.Result, for moves that it doesn't play.
@@ -224,7 +224,7 @@ func (c *Challenge) ResultOf(name string, moves []string) string {
 	separates := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) || r == '\\' }
 	words := strings.FieldsFunc(name, separates)
 	result := script.Moves{Verb: "result", Name: english.Clip(strings.Join(words, " "), nameLengthMax), Lines: moves}
-	return c.Text() + result.String() + "\n"
+	return script.WithMark(c.Text(), c.Meanings()) + result.String() + "\n"
 }
 
 // Again replays the attempt's moves with all of Raft's rules enabled and no injected driver bugs, and skips the moves

@@ -59,22 +59,18 @@ func Is(f *script.File) bool {
 }
 
 // Parse parses the text of a script and returns its challenge. See [Of].
-func Parse(content string) (*Challenge, error) { return ParseWatched(content, unwatched) }
+func Parse(content string) (*Challenge, error) { return ParseAs(script.MeaningsToday, content) }
 
-func unwatched(*history.History) error { return nil }
-
-// ParseWatched is like Parse, but calls watch after each event of the setup, and fails if watch does.
-func ParseWatched(content string, watch func(*history.History) error) (*Challenge, error) {
-	f, err := script.Parse(content)
-	if err != nil {
-		return nil, err
-	}
-	return build(f, watch)
+// ParseAs is like Parse, with the given meanings.
+func ParseAs(m script.Meanings, content string) (*Challenge, error) {
+	return ParseFor(content, m.Candidates(), nil, nil)
 }
 
 // Of returns the challenge that a parsed script describes. It runs the setup once, to check it and record its events.
-// An error that concerns one line is a script.LineError.
-func Of(f *script.File) (*Challenge, error) { return build(f, unwatched) }
+// An error that concerns one line is a script.LineError. A result has its own meanings; see [ParseFor].
+func Of(f *script.File) (*Challenge, error) {
+	return buildFor(f, []script.Meanings{f.Meanings}, nil, nil)
+}
 
 func build(f *script.File, watch func(*history.History) error) (*Challenge, error) {
 	if !Is(f) {
@@ -156,7 +152,7 @@ func (c *Challenge) addCommand(action script.Action) error {
 			return fmt.Errorf("%d is out of range; write a number of moves from 1 to %d", a.Moves, movesMax)
 		}
 	case script.Allow:
-		allowed, err := parseAllowance(a)
+		allowed, err := parseAllowance(a, c.Meanings())
 		c.Allowed = append(c.Allowed, a)
 		c.allowances = append(c.allowances, allowed)
 		if len(c.allowances) > allowancesMax {
@@ -191,6 +187,9 @@ func (c *Challenge) runSetup(watch func(*history.History) error) error {
 		if h := r.History(); h.Len() > eventsMax/2 || h.Work() > workMax {
 			return fmt.Errorf("%w: the challenge's setup takes too long; make it shorter", core.ErrLimit)
 		}
+		if watch == nil {
+			return nil
+		}
 		return watch(r.History())
 	})
 	for o, more := r.Step(); more; o, more = r.Step() {
@@ -207,6 +206,9 @@ func (c *Challenge) runSetup(watch func(*history.History) error) error {
 
 // Config returns the configuration of the run in which the challenge is played.
 func (c *Challenge) Config() core.Config { return c.file.Config }
+
+// Meanings returns the meanings with which the challenge is played.
+func (c *Challenge) Meanings() script.Meanings { return c.file.Meanings }
 
 // IsImpossible reports whether the challenge claims that its goals can't be reached.
 func (c *Challenge) IsImpossible() bool {

@@ -9,17 +9,19 @@ import (
 	"strings"
 	"unicode"
 
+	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/script"
 )
 
 // Definition identifies a challenge, so that a result can be matched to the original. It consists of the title and
 // everything that decides which moves solve the challenge. Building it runs no commands, so it is safe for untrusted
-// scripts.
+// scripts. It doesn't depend on the script's meanings.
 type Definition struct {
 	Title string // the task, if the script has no title
 
 	normalizedTitle string
+	code            string
 	parts           [len(partNames)]string
 }
 
@@ -59,16 +61,33 @@ func DefinitionOf(f *script.File) *Definition {
 				}
 			}
 		default:
-			add(partSetup, a.String())
+			add(partSetup, setupLine(a))
 		}
 	}
 	d := &Definition{Title: cmp.Or(title, task)}
 	separates := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 	d.normalizedTitle = strings.Join(strings.FieldsFunc(strings.ToLower(d.Title), separates), " ")
 	for i := range lines {
-		d.parts[i] = strings.Join(lines[i], "\n")
+		d.parts[i] = oldBlockingWrites.Replace(strings.Join(lines[i], "\n"))
 	}
+	d.code = fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(strings.Join(d.parts[:], "\n\n"))))
+	// Release 1.6 left this out of its results, because it was the default.
+	d.parts[partSetup] = strings.ReplaceAll(d.parts[partSetup], " keep-links=false", "")
 	return d
+}
+
+// oldBlockingWrites undoes what the meanings of release 1.7 do to the option.
+var oldBlockingWrites = strings.NewReplacer("blocking-writes=1.7", "blocking-writes=true")
+
+// setupLine returns a command as release 1.7 wrote it into a result, which was without the options of add-nodes that
+// have their usual values.
+func setupLine(a script.Action) string {
+	if do, is := a.(script.Do); is && do.Event.Kind() == core.KindAddNodes {
+		if old, err := script.ParseCommandAs(script.Meanings17, a.String()); err == nil {
+			return old.String()
+		}
+	}
+	return a.String()
 }
 
 // SameAs reports whether two challenges have the same configuration, setup, goals, allowed moves, budget and right
@@ -107,6 +126,4 @@ func (d *Definition) Original(among []*Definition) int {
 }
 
 // Code returns eight characters by which people can tell challenges apart. Programs must use SameAs, since a code can be forged.
-func (d *Definition) Code() string {
-	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(strings.Join(d.parts[:], "\n\n"))))
-}
+func (d *Definition) Code() string { return d.code }

@@ -15,7 +15,8 @@
 //   - A move is one action by the player, such as delivering a message. It expands to ordinary simulator events. The
 //     script's "allow" lines list the moves that the player may make.
 //   - A claim is the move that declares the challenge impossible, for one of several multiple-choice reasons.
-//   - A result is what a player submits: the script plus the player's moves. It is graded by replaying the moves.
+//   - A result is what a player submits: the script plus the player's moves. It is graded by replaying the moves,
+//     with the meanings (script.Meanings) of the release in which they were made.
 //
 // # Quizzes
 //

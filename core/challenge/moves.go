@@ -137,7 +137,7 @@ func canReceive(c *core.Cluster, m *core.Message) bool {
 // commandMove returns the move for a command, or nil if it is not possible now. id is the node that was substituted
 // into the "allow" line, or 0.
 func (a *allowance) commandMove(c *core.Cluster, command string, id core.NodeID) []Move {
-	action, err := script.ParseCommand(command)
+	action, err := script.ParseCommandAs(a.meanings, command)
 	if err != nil {
 		return nil // The command is invalid for this node, as in "cut 2 2".
 	}
@@ -211,12 +211,12 @@ func isPossible(c *core.Cluster, action script.Action, id core.NodeID) bool {
 }
 
 // canonical normalizes a move to the form used in Move.Text. For example, "crash S2" becomes "crash 2".
-func canonical(text string) string {
+func (c *Challenge) canonical(text string) string {
 	text = strings.TrimSpace(text)
 	if verb, link, _ := strings.Cut(text, " "); isAboutMessages(verb) {
 		return verb + " " + strings.TrimSuffix(strings.ReplaceAll(strings.ReplaceAll(link, " ", ""), "S", ""), ":1")
 	}
-	if action, err := script.ParseCommand(text); err == nil {
+	if action, err := script.ParseCommandAs(c.Meanings(), text); err == nil {
 		return action.String()
 	}
 	return text

@@ -46,9 +46,8 @@ func ParseHostility(s string) (Hostility, error) {
 // nor repairs anything.
 //
 // Rough and cruel weather can't tell who caused a fault, so they also repair the user's crashes, cut links, pauses, and
-// clock and disk speeds, unless Spares lists them. The weather doesn't release held messages.
-// It leaves the settings of individual links alone, except when it changes the default link settings without
-// KeepsLinks, which resets every link.
+// clock and disk speeds, unless Spares lists them. The weather doesn't release held messages. It leaves the settings of
+// individual links alone, except when it changes the default link settings without KeepsLinks, which resets every link.
 type Weather struct {
 	Hostility Hostility
 	Seed      uint64    // seeds the faults; everything else depends on the cluster's seed

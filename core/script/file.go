@@ -42,6 +42,7 @@ type File struct {
 	lines        []string // the script's lines, each with its original line ending
 	commentLines []int    // the indexes of the lines that are comments, in order
 	encoding     textfile.Encoding
+	markLine     int // the number of the line that is a Mark; 0 if there is none
 }
 
 // Command is one command of a script.
@@ -120,7 +121,7 @@ func Format(config core.Config, events []core.Event) string {
 // type Answer become comments.
 func (f *File) String() string {
 	var b strings.Builder
-	b.WriteString(Format(f.Config, nil))
+	b.WriteString(WithMark(Format(f.Config, nil), f.MarkedMeanings()))
 	for _, c := range f.Commands {
 		b.WriteString(c.Comment)
 		if a, is := c.Action.(Answer); is {

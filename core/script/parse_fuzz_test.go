@@ -37,6 +37,7 @@ func FuzzParseCommand(f *testing.F) {
 // change it.
 func FuzzParse(f *testing.F) {
 	f.Add("glassraft 1\nconfig seed=2 prevote=true\n# x\nadd-nodes 3 voters=(1,2,3)\n----\nok\n\ncampaign 1\n")
+	f.Add("glassraft 1\nmeanings 1.7\nconfig prevote=true\nadd-nodes 1 prevote=false\nresult Kim\n  campaign 1\n")
 	f.Add("crash 1\r\n----\r\n\r\n----")
 	f.Add("\ufeffconfig latency-max-us=-1")
 	f.Add("propose-conf-change 1 v1=maybe\n# x\n\nv4\n----\nok\n\nprocess-ready\nstabilize 1 1 log-level=(a,b)\ncrash 1 \\")

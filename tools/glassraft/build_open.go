@@ -61,7 +61,7 @@ func playForOthers(ctx context.Context, text string, shareAnyway bool) (string, 
 		case err != nil:
 			return "", err
 		case c.Result != nil:
-			return c.Text() + c.Result.String() + "\n", nil
+			return c.ResultOf(c.Result.Name, c.Result.Lines), nil
 		}
 		return c.Text(), nil
 	}

@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core/challenge"
 	"glassraft/core/say"
+	"glassraft/core/script"
 	"glassraft/wasm/grade/table"
 	"glassraft/wasm/internal/filekind"
 )
@@ -30,8 +31,9 @@ type knownChallenge struct {
 	source     say.Text
 	original   *knownChallenge // an earlier challenge of the teacher's that this one is a copy of, and that counts instead
 	ofCourse   bool
-	challenge  *challenge.Challenge // for a course challenge, nil until a result needs it
-	playerText string               // caches challenge.Text
+	challenge  *challenge.Challenge                     // for a course challenge, nil until a result needs it
+	playerText string                                   // caches challenge.Text
+	versions   map[script.Meanings]*challenge.Challenge // see versionsFor
 }
 
 func newChallenges(in Input) (*challengeSet, error) {
@@ -116,7 +118,9 @@ func (s *challengeSet) addScript(source, text string) error {
 	}
 	k := &knownChallenge{parsedScript: parsed, source: source, original: s.ownCopyOf(parsed)}
 	if k.original == nil {
-		if k.challenge, err = challenge.Parse(text); err != nil {
+		// Old homework can be graded even if its setup fails today.
+		candidates := append(script.MeaningsToday.Candidates(), script.MeaningsUnknown.Candidates()...)
+		if k.challenge, err = challenge.ParseFor(text, candidates, nil, nil); err != nil {
 			return err
 		}
 	}

@@ -191,11 +191,11 @@ func (s *challengeSet) judge(c *checked) say.Text {
 		}
 		return "Unknown challenge: it is not one of those given."
 	case altered:
-		row.Differences, row.Script = parsed.Differences(k.Definition), k.scriptWith(parsed.result)
+		row.Differences, row.Script = parsed.Differences(k.Definition), k.scriptWith(parsed)
 		return describeAlteration(row.Differences)
 	}
-	c.outcome = s.played.of(k.text)[keyOf(parsed.result.Lines)]
-	row.Challenge, row.Script = s.label(k), k.scriptWith(parsed.result)
+	c.outcome = s.played.of(k.text)[parsed.outcomeKey()]
+	row.Challenge, row.Script = s.label(k), k.scriptWith(parsed)
 	row.Checked, row.Solved, row.Moves = true, c.outcome.Solved, c.outcome.Moves
 	return c.outcome.Note
 }
@@ -217,10 +217,10 @@ func describeAlteration(differences string) string {
 	return say.Fill("The challenge was altered: it differs in {differences}.", differences)
 }
 
-// scriptWith returns the teacher's challenge followed by a student's moves.
-func (k *knownChallenge) scriptWith(result *script.Moves) string {
+// scriptWith returns the teacher's challenge with a student's meanings and moves.
+func (k *knownChallenge) scriptWith(result *parsedScript) string {
 	if k.playerText == "" {
 		k.playerText = k.challenge.Text()
 	}
-	return k.playerText + result.String() + "\n"
+	return script.WithMark(k.playerText, result.mark) + result.result.String() + "\n"
 }

@@ -9,6 +9,7 @@ import (
 	"glassraft/core/challenge"
 	"glassraft/core/say"
 	"glassraft/core/say/english"
+	"glassraft/core/script"
 )
 
 // Outcome is what some moves achieve. Results with the same moves for one challenge share it.
@@ -21,7 +22,7 @@ type Outcome struct {
 	Explanation say.Text // why students who work alone may well find the same solution
 }
 
-// Played caches outcomes, keyed by the challenge's script and then by the moves as the student wrote them.
+// Played caches outcomes, keyed by the challenge's script and then by parsedScript.outcomeKey.
 type Played map[string]map[string]*Outcome
 
 // of returns the outcomes of a challenge, to which the caller may add.
@@ -40,11 +41,12 @@ func (s *challengeSet) playAll(submissions []submission, each func(count int, pl
 		if sub.parsed == nil || sub.isChallenge() {
 			continue
 		}
-		moves := sub.parsed.result.Lines
-		if k, altered := s.find(sub.parsed); k != nil && !altered && s.played.of(k.text)[keyOf(moves)] == nil {
+		key := sub.parsed.outcomeKey()
+		if k, altered := s.find(sub.parsed); k != nil && !altered && s.played.of(k.text)[key] == nil {
 			o := &Outcome{}
-			s.played.of(k.text)[keyOf(moves)] = o
-			plays = append(plays, func() { *o = *k.play(moves) })
+			s.played.of(k.text)[key] = o
+			own, today := k.versionsFor(sub.parsed.mark), k.versionsFor(script.MeaningsToday)
+			plays = append(plays, func() { *o = *k.play(sub.parsed.result.Lines, own, today) })
 		}
 	}
 	if each != nil {
@@ -58,9 +60,46 @@ func (s *challengeSet) playAll(submissions []submission, each func(count int, pl
 
 func keyOf(moves []string) string { return strings.Join(moves, "\n") }
 
-// play plays moves on the teacher's challenge. It changes nothing, so several calls can run at once.
-func (k *knownChallenge) play(moves []string) *Outcome {
-	a, err := k.challenge.Replay(moves)
+// outcomeKey returns a result's mark, and its moves as the student wrote them.
+func (p *parsedScript) outcomeKey() string { return p.mark.String() + "\n" + keyOf(p.result.Lines) }
+
+// versionsFor returns the challenge with each of the meanings that a result with a mark may have, unless its setup
+// fails with them.
+func (k *knownChallenge) versionsFor(mark script.Meanings) (list []*challenge.Challenge) {
+	if k.versions == nil {
+		k.versions = map[script.Meanings]*challenge.Challenge{k.challenge.Meanings(): k.challenge}
+	}
+	for _, m := range mark.Candidates() {
+		c, isKnown := k.versions[m]
+		if !isKnown {
+			c, _ = challenge.ParseAs(m, k.text)
+			k.versions[m] = c
+		}
+		if c != nil {
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
+// play plays moves on the teacher's challenge. own and today come from versionsFor. It changes nothing, so several calls
+// can run at once.
+func (k *knownChallenge) play(moves []string, own, today []*challenge.Challenge) *Outcome {
+	if len(own) == 0 {
+		return &Outcome{Note: "The challenge’s setup fails in the release of Glassraft that made this result."}
+	}
+	a, err := challenge.ReplayBest(own, moves)
+	o := k.outcomeOf(moves, a, err)
+	if o.Solved && a.Challenge.Meanings() != script.MeaningsToday {
+		if now, err := challenge.ReplayBest(today, moves); now == nil || err != nil || now.Verdict() != challenge.Solved {
+			o.Note = say.Fill("These moves solve it in release {number} of Glassraft, but not in this one.", a.Challenge.Meanings().String())
+		}
+	}
+	return o
+}
+
+// outcomeOf describes what challenge.Challenge.Replay has returned for some moves.
+func (k *knownChallenge) outcomeOf(moves []string, a *challenge.Attempt, err error) *Outcome {
 	o := &Outcome{}
 	if a != nil {
 		o.Moves, o.Solution = a.Count, keyOf(a.Texts())

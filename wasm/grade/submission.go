@@ -15,8 +15,9 @@ const scriptBytesMax = 128 << 10
 type parsedScript struct {
 	*challenge.Definition
 	text   string
-	title  string        // cleaned for display
-	result *script.Moves // nil for a challenge
+	title  string          // cleaned for display
+	result *script.Moves   // nil for a challenge
+	mark   script.Meanings // the meanings that a result records
 }
 
 var errNoChallenge = say.Error("it is a script, but neither a challenge nor a result")
@@ -32,7 +33,7 @@ func parseScript(text string) (*parsedScript, error) {
 	if !challenge.Is(f) {
 		return nil, errNoChallenge
 	}
-	parsed := &parsedScript{Definition: challenge.DefinitionOf(f), text: text}
+	parsed := &parsedScript{Definition: challenge.DefinitionOf(f), text: text, mark: f.MarkedMeanings()}
 	parsed.title = clean(parsed.Title, nameLengthMax)
 	for _, command := range f.Commands {
 		if moves, is := command.Action.(script.Moves); is && moves.Verb == "result" {

@@ -45,7 +45,7 @@ func (r Record) file() browser.Download {
 		return browser.Download{Name: r.fileName(".graft"), Type: "application/octet-stream", Bytes: r.Run}
 	}
 	text := a.Text // An own challenge without moves is saved as it is, and so is somebody else's result.
-	if c, err := challenge.Parse(a.Text); err == nil && c.Result == nil && (len(a.Moves) > 0 || a.Name != "") {
+	if c, err := challenge.ParseFor(a.Text, a.MadeWith().Candidates(), a.Moves, nil); err == nil && c.Result == nil && (len(a.Moves) > 0 || a.Name != "") {
 		text = c.ResultOf(a.Player, a.Moves)
 	}
 	name := fmt.Sprintf("challenge-%d-moves-%04x.txt", len(a.Moves), uint16(crc32.ChecksumIEEE([]byte(text))))

@@ -10,7 +10,7 @@
 //
 // Each begins with a word and a version number. DATA is URL-safe base64, and LENGTH is its number of characters. For a
 // run, DATA encodes the output of script.SaveShort, which includes a checksum and the current event. For a lesson or a
-// result, it encodes a checksum followed by the compressed text.
+// result, it encodes a checksum followed by the compressed text. A lesson's text begins with its script.Mark.
 //
 // Chat and mail programs mangle links: they insert line breaks, percent-encode characters, and include the full stop at
 // the end of a sentence. Unwrap tolerates this, because the length and the checksum show which characters belong to the

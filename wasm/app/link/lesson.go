@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"glassraft/core/say"
+	"glassraft/core/script"
 )
 
 const (
@@ -19,8 +20,11 @@ var ErrLessonTooLong = say.Error("the lesson is too long for a link; it can be s
 type Lesson struct{ packed string }
 
 // WrapLesson packs the text of a lesson. It returns ErrLessonTooLong if the text is too long.
-func WrapLesson(text string) (Lesson, error) {
-	packed, err := packScript(text, ErrLessonTooLong)
+func WrapLesson(text string) (Lesson, error) { return WrapLessonAs(script.MeaningsToday, text) }
+
+// WrapLessonAs is like WrapLesson, for a lesson with the given meanings. The link records them, unless they are unknown.
+func WrapLessonAs(m script.Meanings, text string) (Lesson, error) {
+	packed, err := packScript(script.Mark(m)+text, ErrLessonTooLong)
 	return Lesson{packed}, err
 }
 
@@ -38,16 +42,30 @@ func IsLesson(fragment string) bool { return hasPrefix(fragment, lessonPrefix, l
 // UnwrapLesson returns the text of the lesson in a fragment, and the link's step. It returns
 // ErrBroken if the link cannot be opened.
 func UnwrapLesson(fragment string) (text string, step int, err error) {
+	text, step, _, err = UnwrapMarkedLesson(fragment)
+	return text, step, err
+}
+
+// UnwrapMarkedLesson is like UnwrapLesson, and also returns the lesson's meanings. They are unknown if the link is from
+// release 1.7 or earlier.
+func UnwrapMarkedLesson(fragment string) (text string, step int, m script.Meanings, err error) {
 	rest, err := cutPrefix(fragment, lessonPrefix, lessonVersion)
 	if err != nil {
-		return "", 0, err
+		return "", 0, m, err
 	}
 	at, rest, _ := strings.Cut(rest, ".")
 	if step, err = strconv.Atoi(at); err != nil {
-		return "", 0, errDamaged()
+		return "", 0, m, errDamaged()
 	}
 	if text, err = unpackScript(rest, "lesson"); err != nil {
-		return "", 0, err
+		return "", 0, m, err
 	}
-	return text, max(step, 1), nil
+	name := ""
+	if marked, is := strings.CutPrefix(text, script.MarkPrefix); is {
+		name, text, _ = strings.Cut(marked, "\n")
+	}
+	if m, err = script.ParseMeanings(name); err != nil {
+		return "", 0, m, errVersion()
+	}
+	return text, max(step, 1), m, nil
 }

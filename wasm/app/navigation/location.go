@@ -143,7 +143,7 @@ func (m *Model) OnReturned(e autosave.Entry, locked bool) error {
 	record, _ := e.Read()
 	switch attempt := record.Attempt; {
 	case attempt != nil: // The user may have made more moves since, and Open finds the latest attempt.
-		return transaction.NoRollback(m.challenges.Open(challenge.Source{Text: attempt.Text, Name: attempt.Name}))
+		return transaction.NoRollback(m.challenges.Open(challenge.SourceOf(attempt)))
 	case e.Value != "" && m.reopen(e, locked):
 		return nil
 	case at.Fragment != "":

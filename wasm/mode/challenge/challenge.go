@@ -2,6 +2,7 @@ package challenge
 
 import (
 	"glassraft/core/challenge"
+	"glassraft/core/script"
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
@@ -54,6 +55,16 @@ func New(
 type Source struct {
 	Text string
 	Name string // the challenge's name in the course; "" if it is not part of the course
+	// Meanings are today's, except in a challenge from a link or a saved attempt. A result has its own.
+	Meanings script.Meanings
+}
+
+// SourceOf returns the source of a saved attempt.
+func SourceOf(a *session.SavedAttempt) Source {
+	if a.Name != "" { // The course's text is written for this release.
+		return Source{Text: a.Text, Name: a.Name}
+	}
+	return Source{Text: a.Text, Meanings: a.MadeWith()}
 }
 
 // Mode returns the state of the challenge that the page shows, or nil.

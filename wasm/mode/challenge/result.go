@@ -86,9 +86,9 @@ func (m *Model) OwnTexts() (texts []string) {
 func (m *Model) tryResultsChallenge() error {
 	s := m.Mode()
 	if name := s.Result.Original; name != "" {
-		return m.Open(Source{m.course.Challenge(name).Text, name})
+		return m.Open(Source{Text: m.course.Challenge(name).Text, Name: name})
 	}
-	return m.Open(Source{Text: s.Challenge.Text()})
+	return m.Open(Source{Text: s.Challenge.Text(), Meanings: s.Challenge.Meanings()})
 }
 
 // SetPlayer sets the name that the player gives in a result.
@@ -167,7 +167,7 @@ func (m *Model) Link() string {
 		fragment, _ := link.WrapResult(s.source.Text)
 		return fragment
 	}
-	packed, _ := link.WrapLesson(m.SharedText())
+	packed, _ := link.WrapLessonAs(s.Challenge.Meanings(), m.SharedText())
 	return packed.At(1)
 }
 
