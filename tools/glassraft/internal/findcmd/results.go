@@ -15,12 +15,15 @@ import (
 	"time"
 
 	"glassraft/core/find"
+	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
 )
 
 // shardResults is the saved state of one shard of a search. A file holds one line of JSON for each shard.
 type shardResults struct {
 	Version int `json:"glassraftFind"` // version of the file format; must equal resultsVersion
+	// Meanings is the script.Meanings of the search, as text. Releases up to 1.7 didn't save it.
+	Meanings string `json:"meanings,omitempty"`
 	// These fields identify the search. Results can only be merged if all of them are equal.
 	World      string   `json:"world"`
 	Conditions []string `json:"conditions"`
@@ -135,6 +138,9 @@ func readResults(name string) ([]shardResults, error) {
 		if !r.isConsistent() {
 			return nil, fmt.Errorf("%s:%d: damaged results: no search has these numbers", name, i+1)
 		}
+		if err := r.checkMeanings(); err != nil {
+			return nil, fmt.Errorf("%s:%d: %w", name, i+1, err)
+		}
 		list = append(list, r)
 	}
 	return list, nil
@@ -159,7 +165,8 @@ type checkpointer struct {
 // newCheckpointer returns the checkpointer for this search. With -resume, it loads the saved results.
 func (f *findCommand) newCheckpointer() (*checkpointer, error) {
 	k := &checkpointer{file: f.saveFile, savedAt: time.Now(), results: shardResults{
-		Version: resultsVersion, World: f.world.String(), Total: f.search.Runs, Shortest: f.search.Shortest,
+		Version: resultsVersion, Meanings: script.MeaningsToday.String(),
+		World: f.world.String(), Total: f.search.Runs, Shortest: f.search.Shortest,
 		Shards: max(f.search.Shards, 1), Shard: f.search.Shard, Found: make([]foundRun, len(f.conditions)),
 	}}
 	for _, c := range f.conditions {

@@ -1,0 +1,47 @@
+package findcmd
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/glassraft/internal/cli"
+)
+
+// release17 holds searches that release 1.7 (commit a6b57d41) saved.
+const release17 = "testdata/release17/"
+
+func TestASearchWhoseMeaningHasChangedMustStartAgain(t *testing.T) {
+	t.Parallel()
+	for name, args := range map[string][]string{
+		"violated.ndjson": {"violated > 0"},
+		"down.ndjson":     {"any.role = down"},
+		"blocking.ndjson": {"-config", "blocking-writes=true", "not safe"},
+	} {
+		saved, err := os.ReadFile(release17 + name)
+		require.NoError(t, err)
+		file := filepath.Join(t.TempDir(), name)
+		require.NoError(t, os.WriteFile(file, saved, 0o644))
+		resume := slices.Concat([]string{"-runs", "2", "-events", "100", "-save", file, "-resume"}, args)
+		for _, command := range [][]string{resume, {"-merge", file}} {
+			status, _, errs := found(t, command...)
+			require.Equal(t, cli.StatusUsage, status, errs)
+			require.Contains(t, errs, "start it again with a new file")
+		}
+
+		require.NoError(t, os.Remove(file))
+		found(t, resume...)
+		_, err = readResults(file)
+		require.NoError(t, err, "a new search records its meanings")
+	}
+}
+
+func TestASearchWhoseMeaningIsTheSameStillCounts(t *testing.T) {
+	t.Parallel()
+	status, _, errs := found(t, "-merge", release17+"unchanged.ndjson")
+	require.Equal(t, cli.StatusOK, status, errs)
+	require.Contains(t, errs, "not recovers: never")
+}
