@@ -29,7 +29,8 @@ func (p performer) perform(action script.Action) error {
 		}
 		err = p.do(core.Tick{Node: a.Node, Count: ticks})
 	case script.RunFor:
-		_, err = schedule.Options{}.RunFor(p.cluster, p.do, a.Time, eventsMax)
+		scheduler := schedule.Options{EndlessBacklogs: p.challenge.Meanings().UpTo(script.Meanings17)}
+		_, err = scheduler.RunFor(p.cluster, p.do, a.Time, eventsMax)
 	case script.Stabilize:
 		err = p.stabilize(a.Nodes)
 	}

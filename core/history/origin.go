@@ -70,7 +70,7 @@ func (h *History) IsAction(id EventID) bool {
 // shareSchedule returns the value of treeNode.schedule for an event after the current one. The settings rarely change,
 // so an event normally shares them with its parent.
 func (h *History) shareSchedule(o schedule.Options) *schedule.Options {
-	o.Weather.Spares = nil
+	o.Weather.Spares, o.EndlessBacklogs = nil, false // A saved run has neither.
 	if o.Weather.Hostility == schedule.Calm {
 		o.Weather = schedule.Weather{}
 	}

@@ -104,3 +104,10 @@ func TestAResultIsNotCreditedIfItsReleaseCannotPlayTheSetup(t *testing.T) {
 	got := gradeAgainst(t, teachers, "new", script.WithMark(resultOf(teachers, "Kim", "crash 1"), script.MeaningsToday))
 	require.Equal(t, []string{"no|The challenge’s setup fails in the release of Glassraft that made this result."}, lines(got, "solved", "note"))
 }
+
+// Releases 1.6 and 1.7 credit this result. Both its setup and its move rely on a backlog without a limit.
+func TestAResultKeepsItsEndlessBacklog(t *testing.T) {
+	t.Parallel()
+	got := gradeAgainst(t, meaningsSample(t, "../backlog/challenge.txt"), "file", meaningsSample(t, "../backlog/result.txt"))
+	require.Equal(t, []string{"yes|1"}, lines(got, "solved", "moves"), lines(got, "note"))
+}
