@@ -58,7 +58,7 @@ func TestTheSamplesOfVersion4OpenWithTheirOrigins(t *testing.T) {
 	b := pagetest.NewBrowser()
 	b.Runs["kept-1"] = frozen(t, "release17/kept.json")
 	for _, x := range []*pagetest.Tab{openedFile(t, "release17/run.graft"), openedLink(t, fragment), b.Open(t, "kept-1", "")} {
-		h, actors := x.Session.Run(), map[history.Actor]int{}
+		h, actors := x.Session.History(), map[history.Actor]int{}
 		for _, id := range h.Line() {
 			origin := h.Origin(id)
 			actors[origin.Actor]++

@@ -150,9 +150,9 @@ func TestARefusedActionLeavesTheRunBehindThePreviewAlone(t *testing.T) {
 	t.Parallel()
 	m, err := New(core.Defaults(), 3)
 	require.NoError(t, err)
+	run := m.Session.History()
 	require.NoError(t, m.Update(Act{ID: action.NewLesson}))
 	require.True(t, m.Preview.IsOpen())
-	run := m.Session.Run()
 	at, length := run.At(), run.Len()
 	late := errors.New("refused at last")
 	require.ErrorIs(t, m.Atomically(func() error {

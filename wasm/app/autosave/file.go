@@ -9,24 +9,38 @@ import (
 	"glassraft/wasm/app/browser"
 )
 
-// This file turns the current run, or a saved one, into a file.
+// This file turns the run on screen, or a saved one, into a file.
 
-// SaveAsFile downloads the current run with all its branches or, in a challenge, the moves.
+// OwnRun is the argument with which action.SaveRun first returns from a repeat or a preview to the user's run.
+const OwnRun = "own"
+
+// SaveAsFile downloads the run on screen with all its branches or, in a challenge, the moves.
 func (m *Model) SaveAsFile() {
-	record := m.record()
-	record.Run = script.SaveOnBranch(m.session.Run())
-	m.window.Send(record.file())
+	m.window.Send(m.shownRecord(script.SaveOnBranch(m.session.History())).file())
+	if m.session.ShowsInstead() {
+		return
+	}
 	m.inFile = m.State()
 	if m.problem == ProblemFull {
 		m.endWarning()
 	}
 }
 
-// FileName returns a name for a file that is made from the current run. suffix includes the dot.
-func (m *Model) FileName(suffix string) string {
-	record := m.record()
-	record.Run = m.Bytes()
-	return record.fileName(suffix)
+// Bytes serialises the run on screen, with all its branches and its position.
+func (m *Model) Bytes() []byte {
+	if m.session.ShowsInstead() {
+		return script.Save(m.session.History())
+	}
+	return m.serialise()
+}
+
+// FileName returns a name for a file that is made from the run on screen. suffix includes the dot.
+func (m *Model) FileName(suffix string) string { return m.shownRecord(m.Bytes()).fileName(suffix) }
+
+// shownRecord returns what a file needs to know about the run on screen.
+func (m *Model) shownRecord(saved []byte) Record {
+	h := m.session.History()
+	return Record{Run: saved, Nodes: len(h.Cluster().Nodes()), Total: len(h.Line()), Attempt: m.session.Mode().Bookmark().Attempt}
 }
 
 // fileName returns a name with the figures of the run's row in Saved runs, and a checksum that tells similar runs apart.

@@ -30,7 +30,7 @@ func (m *Model) WarnIfUnsaved() {
 	if m.warning != "" || !m.isUnsaved() || m.inFile == m.State() {
 		return
 	}
-	buttons := []notice.Button{notice.NewButton("Save as a file", action.SaveRun, "")}
+	buttons := []notice.Button{notice.NewButton("Save as a file", action.SaveRun, OwnRun)}
 	m.warning = "This browser doesn't let the page save anything. Save this run as a file if you want it back later."
 	if m.problem == ProblemFull {
 		m.warning = "This run isn’t saved, because the browser’s storage is full. Save it as a file, or delete something in Saved runs."

@@ -155,10 +155,10 @@ func (m *Model) OnReturned(e autosave.Entry, locked bool) error {
 // reopen resumes a saved run, and reports whether that worked. If this tab didn't get the lock, it shows a copy (see
 // autosave.Model.Resume).
 func (m *Model) reopen(e autosave.Entry, locked bool) bool {
-	before, lock := m.session.Run(), autosave.LockRefused
+	before, lock := m.session.History(), autosave.LockRefused
 	if locked {
 		lock = autosave.LockHeld
 	}
 	m.resume(e, lock)
-	return m.session.Run() != before
+	return m.session.History() != before
 }

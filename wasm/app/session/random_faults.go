@@ -7,9 +7,14 @@ import (
 	"glassraft/core/script"
 )
 
-// ChosenSchedule returns the settings of the user's last hostility command. Calm weather is the zero Weather.
+// ChosenSchedule returns the settings of the user's last hostility command in their own run, even while
+// ShowInstead shows another one. Calm weather is the zero Weather.
 func (m *Model) ChosenSchedule() schedule.Options {
 	o := m.runner.Weather()
+	if m.ShowsInstead() {
+		o = m.stashed.runner.Weather()
+	}
+	o.Weather.Spares, o.EndlessBacklogs = nil, false // The history and the meanings decide these.
 	if o.Weather.Hostility == schedule.Calm {
 		o.Weather = schedule.Weather{}
 	}

@@ -14,7 +14,7 @@ import (
 
 // Opened returns the repeat that the page shows. It returns false if the page shows the user's run.
 func (m *Model) Opened() (compare.Moment, bool) {
-	if !m.isInFreePlay() || m.session.History() == m.session.Run() {
+	if !m.isInFreePlay() || !m.session.ShowsInstead() {
 		return compare.Moment{}, false
 	}
 	return m.opened, true
@@ -42,6 +42,8 @@ func (m *Model) show(arg string) error {
 	if err != nil {
 		return err
 	}
+	m.passQuestionTo(h)
+	m.hooks.CancelSearch()
 	m.opened, m.openedEvents = at, h.Len()
 	if err := m.session.ShowInstead(h, &session.FreePlay{}); err != nil || at.Event < 1 || at.Event > h.Len() {
 		return err
@@ -72,42 +74,52 @@ func (m *Model) play(text string) (*history.History, error) {
 		return nil, err
 	}
 	runner.Mute()
+	runner.SetActor(history.Setup)
 	runner.Watch(func(int) error { return m.session.Watch(runner.History()) })
 	runner.Run()
 	return runner.History(), runner.Stopped()
 }
 
-// leaveRepeat shows the user's run again.
+// passQuestionTo stores the question in a repeat, as if it were asked at the current event. Links and files then have it.
+func (m *Model) passQuestionTo(repeat *history.History) {
+	q := history.WhatIf{Scripts: m.run.WhatIf().Scripts, End: repeat.At()}
+	if !q.HasScripts() {
+		q.Scripts = [2]string{m.Question.Scripts[compare.A].String(), m.Question.Scripts[compare.B].String()}
+	}
+	_ = repeat.SetWhatIf(q) // Only a question of release 1.6 can be too long. Its repeats open without it.
+}
+
+// leaveRepeat shows the user's run, paused.
 func (m *Model) leaveRepeat() error {
 	m.session.Pause()
-	m.session.RestoreRun()
-	return m.session.Seek(m.session.History().At())
+	if _, isRepeat := m.Opened(); !isRepeat {
+		return nil
+	}
+	m.hooks.CancelSearch()
+	return m.session.ReturnToRun()
 }
 
 // keepChangedRepeat makes the open repeat the user's run, once they have acted in it. It takes the question and the answer
 // along, so that the other repeats stay within reach.
-func (m *Model) keepChangedRepeat() error {
+func (m *Model) keepChangedRepeat() {
 	if _, isRepeat := m.Opened(); !isRepeat {
-		return nil
+		return
 	}
 	h, hasActed := m.session.History(), false
 	for ; m.openedEvents < h.Len(); m.openedEvents++ {
 		hasActed = hasActed || isAskedFor(h.Origin(history.EventID(m.openedEvents+1)))
 	}
 	if !hasActed {
-		return nil
+		return
 	}
-	scripts := m.Question.Scripts
-	if err := h.SetWhatIf(history.WhatIf{Scripts: [2]string{scripts[compare.A].String(), scripts[compare.B].String()}, End: h.At()}); err != nil {
-		return err
-	}
+	m.passQuestionTo(h)
 	kept := *m
 	m.job = nil // so that StartRun doesn't stop it
 	m.session.KeepShown()
 	*m = kept
+	m.run = h
 	m.hooks.MarkWork()
 	m.session.Notify("This repeat is now a run of its own. Your earlier run is under Saved runs.")
-	return nil
 }
 
 // isAskedFor reports whether the user has asked for a new event of an open repeat. Random faults count, because only the

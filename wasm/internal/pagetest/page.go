@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -141,6 +142,14 @@ func Settle(t require.TestingT, m *app.Model) {
 		require.Less(t, i, StepsMax, "the page keeps moving")
 		Animate(t, m, AnimationFrameMs)
 	}
+}
+
+// OwnRun returns the user's run, even while the page shows a preview or a repeat in its place.
+func OwnRun(m *app.Model) *history.History {
+	saved := *m
+	defer func() { *m = saved }()
+	m.Session.RestoreRun()
+	return m.Session.History()
 }
 
 // LastLine returns the current event in the script language.
