@@ -141,13 +141,14 @@ func sizeDifference(nodes [2]int) difference {
 	if min(nodes[A], nodes[B]) > 1 {
 		return changed("with {count} nodes", inWords(nodes[A]), inWords(nodes[B]))
 	}
-	size := func(count int) say.Text {
-		if count == 1 {
-			return "a single node"
-		}
-		return say.Fill("{count} nodes", inWords(count))
+	return changed("with {what}", sizeInWords(nodes[A]), sizeInWords(nodes[B]))
+}
+
+func sizeInWords(nodes int) say.Text {
+	if nodes == 1 {
+		return "a single node"
 	}
-	return changed("with {what}", size(nodes[A]), size(nodes[B]))
+	return say.Fill("{count} nodes", inWords(nodes))
 }
 
 func inWords(count int) say.Text {

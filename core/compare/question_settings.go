@@ -1,11 +1,13 @@
 package compare
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/core/script"
 )
 
 // namedSettings lists the settings that have a name in prose. The others are quoted as a script writes them.
@@ -36,10 +38,41 @@ var namedSettings = []struct {
 	}},
 }
 
-func settingDifferences(configs [2]core.Config) (list []difference) {
-	named := []string{"seed"} // Both sides get the same seeds.
+// unnamedSettings returns the names of the other settings, except for the seed, which both sides share.
+func unnamedSettings() []string {
+	named := []string{"seed"}
 	for _, s := range namedSettings {
 		named = append(named, s.names...)
+	}
+	return slices.DeleteFunc(slices.Clone(core.ConfigNames()), func(name string) bool { return slices.Contains(named, name) })
+}
+
+// SettingsOfA returns a sentence with the size and the settings of the cluster with which script A starts.
+func SettingsOfA(a *script.File) say.Text {
+	config := StartingConfig(a)
+	var list, others []say.Text
+	if nodes := Nodes(a); nodes > 0 {
+		list = append(list, say.Fill("with {what}", sizeInWords(nodes)))
+	}
+	for _, s := range namedSettings {
+		isInEffect := s.names[0] != "write-min-us" || config.Options.WritesTakeTime()
+		if value := s.value(config); value != "" && isInEffect {
+			list = append(list, say.Fill(cmp.Or(s.template, "with {what}"), value))
+		}
+	}
+	for _, name := range unnamedSettings() {
+		if setting := written(config, name); setting != "" {
+			others = append(others, setting)
+		}
+	}
+	if len(others) > 0 {
+		list = append(list, say.Fill("with {what}", say.List(others)))
+	}
+	return say.Fill("Side A runs {settings}.", say.List(list))
+}
+
+func settingDifferences(configs [2]core.Config) (list []difference) {
+	for _, s := range namedSettings {
 		switch a, b := s.value(configs[A]), s.value(configs[B]); {
 		case a == b:
 		case s.template == "":
@@ -48,8 +81,8 @@ func settingDifferences(configs [2]core.Config) (list []difference) {
 			list = append(list, changed(s.template, a, b))
 		}
 	}
-	for _, name := range core.ConfigNames() {
-		if a, b := written(configs[A], name), written(configs[B], name); a != b && !slices.Contains(named, name) {
+	for _, name := range unnamedSettings() {
+		if a, b := written(configs[A], name), written(configs[B], name); a != b {
 			list = append(list, either(a, b))
 		}
 	}

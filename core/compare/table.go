@@ -21,7 +21,7 @@ func (c *Comparison) Table() [][]say.Text {
 // Legend says what the table's A and B stand for.
 func (c *Comparison) Legend() say.Text {
 	names := c.Names()
-	return say.Sentences(say.Fill("A is the side {side}, and B is the side {otherSide}.", names[A], names[B]), c.UnnamedChanges())
+	return say.Sentences(say.Fill("A is the side {side}, and B is the side {otherSide}.", names[A], names[B]), SettingsOfA(c.Scripts[A]), c.UnnamedChanges())
 }
 
 // Answer returns the verdict in words, with the bounds of the difference.

@@ -38,6 +38,8 @@ func TestCompareAnswersWithItsExitStatus(t *testing.T) {
 		{[]string{crash, sideFile(t, "fails.txt", "expect leader = none\n")}, 1, "Line 5 (expect leader"},
 		{[]string{crash, "-with", "prevote=true", "-with", "nodes=5"}, 0, "With five nodes and with PreVote,"},
 		{[]string{crash, "-with", "nodes=1"}, 0, "With a single node instead of three nodes,"},
+		{[]string{crash, "-with", "nodes=5"}, 0, "Clients retry after a timeout of 500 ms."},
+		{[]string{crash, "-with", "nodes=5"}, 0, "Side A runs with three nodes, with an election timeout of 150 ms,"},
 		{[]string{crash, "-with", "nodes=5", "-repeats", "4"}, 2, "-repeats must be from 5"},
 		{[]string{crash}, 2, "name two scripts, or one script and -with"},
 		{[]string{crash, "-with", "colour=red"}, 2, "colour"},

@@ -25,7 +25,12 @@ type job struct {
 func newJob(q *compare.Question) *job {
 	j := &job{err: session.ErrStopped}
 	j.resume, j.stop = iter.Pull(func(pause func(struct{}) bool) {
-		o := compare.Options{EventsMax: eventsMax, Progress: func(c *compare.Comparison) { j.latest = c }}
+		o := compare.Options{EventsMax: eventsMax}
+		o.Progress = func(played []compare.Repeat, planned int) {
+			if len(played) > 0 {
+				j.latest = q.Unfinished(played, planned)
+			}
+		}
 		o.Watch = func() error {
 			if j.isLate != nil && j.isLate() && !pause(struct{}{}) {
 				return session.ErrStopped

@@ -49,12 +49,29 @@ func (m *Model) isChanged(field string) bool {
 // startFrom lets the fields show the settings of script A, except for those that the user has changed.
 func (m *Model) startFrom(a *script.File) {
 	values := valuesOf(a)
+	values[FieldClientTimeout] = ""
+	if timeout, _ := compare.ClientTimeouts(a); timeout > 0 {
+		values[FieldClientTimeout] = setup.FormatMs(timeout)
+	}
 	for field, value := range values {
 		if !m.isChanged(field) {
 			m.Values[field] = value
 		}
 	}
-	m.unchanged = values
+	m.unchanged, m.SettingsOfA = values, compare.SettingsOfA(a)
+}
+
+// withClientTimeout returns script A with the timeout in FieldClientTimeout. Unlike the other fields, that one changes
+// both sides, because it decides what counts as an outage.
+func (m *Model) withClientTimeout(a *script.File) (*script.File, setup.Problem) {
+	timeout, problem := setup.ParseMs(m.Values, "Clients’ timeout", FieldClientTimeout)
+	switch {
+	case m.unchanged[FieldClientTimeout] == "":
+		problem = setup.Problem{Field: FieldClientTimeout, Text: say.Text("Script A has no clients. Add some with “add-clients 3”, or clear their timeout.")}
+	case problem.Field == "" && timeout < core.Millisecond:
+		problem = setup.Problem{Field: FieldClientTimeout, Text: say.Text("The clients’ timeout must be at least 1 ms.")}
+	}
+	return compare.WithClientTimeout(a, timeout), problem
 }
 
 // changes returns the fields that the user has changed, as compare.With takes them.
