@@ -191,7 +191,11 @@ func operationText(c *core.Cluster, id core.NodeID, apply bool) EventText {
 	if len(queue) == 0 {
 		return EventText{}
 	}
-	return EventText{intro: "Processing:\n" + queue[0].Describe() + "\n", outro: responsesText(queue[0])}
+	text := queue[0].Describe()
+	if n.BlockingWrite() != nil { // raft has sent no MsgStorageAppend.
+		text = queue[0].String()
+	}
+	return EventText{intro: "Processing:\n" + text + "\n", outro: responsesText(queue[0])}
 }
 
 func responsesText(op *core.Operation) string {
