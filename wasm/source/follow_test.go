@@ -80,9 +80,10 @@ func checkAllJourneys(t *testing.T, h *history.History) {
 }
 
 const (
-	followElected = "add-nodes 3 voters=(1,2,3)\ncampaign 1\nrun until every.commit = 1 and in-flight = 0\n"
-	followSync    = "glassraft 1\n" + followElected
-	followAsync   = "glassraft 1\nconfig async-storage-writes=true\n" + followElected
+	followElected  = "add-nodes 3 voters=(1,2,3)\ncampaign 1\nrun until every.commit = 1 and in-flight = 0\n"
+	followSync     = "glassraft 1\n" + followElected
+	followBlocking = "glassraft 1\nconfig blocking-writes=true\n" + followElected
+	followAsync    = "glassraft 1\nconfig async-storage-writes=true\n" + followElected
 	// followAppended ends with the event in which S2 accepts an entry.
 	followAppended = "propose 1 set x 5\nrun until S2.last = 2\n"
 	followFinished = "run until every.applied = 2 and in-flight = 0\n"
@@ -114,6 +115,10 @@ func TestEveryMessageOfAsynchronousRunsCanBeFollowed(t *testing.T) {
 	checkAllJourneys(t, playLesson(t, "acknowledged-too-early"))
 }
 
+func TestEveryMessageThatWaitsForABlockingWriteCanBeFollowed(t *testing.T) {
+	checkAllJourneys(t, playStrictly(t, followBlocking+followAppended+followFinished))
+}
+
 // playAround plays two parts of a script, and returns the run with the last event of the first part.
 func playAround(t *testing.T, before, after string) (followRun, history.EventID) {
 	t.Helper()
@@ -138,6 +143,8 @@ func TestTheStopsOfAMessage(t *testing.T) {
 	}{
 		{"synchronous", acknowledged, followFinished, kinds{follow.HandedOut, follow.LeftAfterWrite, follow.Handled}, "stepLeader"},
 		{"asynchronous", followAsync + followAppended, followFinished, kinds{follow.WaitsForWrite, follow.WriteDone, follow.Handled}, "stepLeader"},
+		{"blocking", followBlocking + followAppended, followFinished, kinds{follow.HandedOut, follow.WriteDone, follow.Handled}, "stepLeader"},
+		{"in a blocking write", followBlocking + followAppended, "process-ready 2\n", kinds{follow.HandedOut, follow.StillWaiting}, ""},
 		{"to itself", followSync + "propose 1 set x 5\n", followFinished, kinds{follow.KeptForAdvance, follow.Handled}, "stepLeader"},
 		{"dropped", acknowledged, "process-ready 2\ndeliver-msgs drop=(1)\n", kinds{follow.HandedOut, follow.LeftAfterWrite, follow.Lost}, ""},
 		{"not handed out", acknowledged, "", kinds{follow.StillQueued}, ""},
@@ -193,6 +200,9 @@ func TestTheReadyOfAnEvent(t *testing.T) {
 		{"queued", followAsync + taken, follow.TakenNow, parts{follow.Next}, 1},
 		{"disk hangs", followAsync + "disk 2 hang\n" + taken, follow.TakenNow, parts{follow.Waiting}, 1},
 		{"written", followAsync + taken + "process-append-thread 2\n", follow.TakenEarlier, parts{follow.Done}, 1},
+		{"blocking", followBlocking + taken, follow.TakenNow, parts{follow.Next, follow.Waiting, follow.Empty, follow.Waiting}, 1},
+		{"during a blocking write", followBlocking + taken + "tick 2\n", follow.NodeWriting, parts{}, 0},
+		{"after a blocking write", followBlocking + taken + "process-append-thread 2\n", follow.TakenEarlier, parts{follow.Done, follow.Done, follow.Empty, follow.Done}, 1},
 		{"nothing", followSync + taken + "tick 2\n", follow.NothingReady, parts{}, 0},
 		{"down", followSync + followAppended + "crash 2\n", follow.NodeDown, parts{}, 0},
 		{"paused", followSync + followAppended + "pause 2\n", follow.NodeFrozen, parts{}, 0},

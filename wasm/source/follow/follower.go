@@ -125,7 +125,7 @@ func (f *Follower) Journey(e *replay.Event, index, limit int) *Journey {
 // message is inside its sender, and then follows the message through the network.
 func (f *Follower) finish(j *Journey, s *senderWatcher, c *core.Cluster, limit int) {
 	for ; j.ID == (core.MsgID{}) && j.last() < Handled; limit-- {
-		waits := j.has(WaitsForWrite, WaitsForApply)
+		waits := j.has(WaitsForWrite, WaitsForApply, HandedOut, KeptForAdvance) // The last two outlast an event only in a blocking write.
 		switch {
 		case c.Events() == len(f.branch) && waits:
 			s.end(Stop{Kind: StillWaiting, Message: -1})

@@ -97,7 +97,7 @@ func (h execution) messages() []Message {
 		add(InReady, node, h.keptForAdvance()...)
 	}
 	if op := h.finished(); op != nil {
-		add(Response, node, op.Responses()...)
+		add(Response, node, h.responses(op)...)
 	}
 	if sent := h.sent(); h.event.Kind() == core.KindSendSnapshot && len(sent) > 0 {
 		add(Created, node, sent[0].Raft)
@@ -141,6 +141,15 @@ func (h execution) finished() *core.Operation {
 	return nil
 }
 
+// responses returns the messages that waited for an operation. As with any synchronous write, those that the library has
+// prepared for Advance aren't followed.
+func (h execution) responses(op *core.Operation) []*raftpb.Message {
+	if findCall(h.calls, functionAdvance) == nil {
+		return op.Responses()
+	}
+	return slices.DeleteFunc(slices.Clone(op.Responses()), func(m *raftpb.Message) bool { return raft.IsLocalMsg(m.GetType()) })
+}
+
 func isThread(kind core.EventKind) bool {
 	return kind == core.KindAppendThread || kind == core.KindApplyThread
 }
@@ -166,8 +175,14 @@ func (h execution) departures() map[*raftpb.Message]*core.Message {
 		order = slices.DeleteFunc(slices.Clone(taken.Ready.Messages), func(m *raftpb.Message) bool {
 			return m.GetTo() == raft.None || raft.IsLocalMsgTarget(m.GetTo())
 		})
-	} else if op := h.finished(); op != nil && len(op.Responses()) == len(sent) {
+	} else if op := h.finished(); op != nil {
 		order = op.Responses()
+		if len(order) != len(sent) { // The node's responses to itself bypass the network.
+			order = slices.DeleteFunc(slices.Clone(order), func(m *raftpb.Message) bool { return core.NodeID(m.GetTo()) == op.ID.Node })
+		}
+		if len(order) != len(sent) {
+			order = nil
+		}
 	}
 	byAddress := make(map[*raftpb.Message]*core.Message, len(sent))
 	for i, m := range sent {

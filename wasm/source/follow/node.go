@@ -46,7 +46,7 @@ func (s *senderWatcher) observe(id history.EventID, h execution) {
 		} else if h.breakActed(core.BreakResponsesOutOfOrder) {
 			kind = LeftEarly
 		}
-		for _, m := range op.Responses() {
+		for _, m := range h.responses(op) {
 			s.add(m, kind, nil)
 		}
 	}

@@ -89,9 +89,9 @@ func describeStop(j *follow.Journey, stop follow.Stop) (title, about say.Text) {
 		return "Sent after the write", say.Fill("{node}’s driver first writes whatever the Ready has for the disk, and only then gives the message to the network.", from)
 	case follow.WriteDone:
 		if from == to {
-			return "Write done", say.Fill("{node}’s append thread has finished the write, so the driver passes the response back to its own library.", from)
+			return "Write done", say.Fill("{node}’s write has finished, so the driver passes the response back to its own library.", from)
 		}
-		return "Write done, sent", say.Fill("{node}’s append thread has finished the write. Only now does the driver give the response to the network.", from)
+		return "Write done, sent", say.Fill("{node}’s write has finished. Only now does the driver give the response to the network.", from)
 	case follow.ApplyDone:
 		return "Apply done", say.Fill("{node}’s apply thread has applied the entries, so the driver passes the response back to its own library.", from)
 	case follow.LeftEarly:
@@ -117,7 +117,7 @@ func describeStop(j *follow.Journey, stop follow.Stop) (title, about say.Text) {
 	case follow.StillQueued:
 		return "In the slice", say.Fill("{node}’s driver has not asked for the Ready yet.", from)
 	case follow.StillWaiting:
-		return "Not done", say.Fill("{node}’s thread has not finished yet.", from)
+		return "Not done", say.Fill("{node} has not finished that write or apply yet.", from)
 	case follow.StillFlying:
 		return "In flight", say.Fill("The message has not reached {node} yet.", to)
 	case follow.UnknownLater:
