@@ -28,6 +28,7 @@ var effectInfos = [...]effectInfo{
 	core.KindNodePanicked:        ofNode("node-panicked", func(fx core.NodePanicked) core.NodeID { return fx.Node }),
 	core.KindTimerFired:          ofNode("timer-fired", func(fx core.TimerFired) core.NodeID { return fx.Node }),
 	core.KindTimeoutSet:          ofNode("timeout-set", func(fx core.TimeoutSet) core.NodeID { return fx.Node }),
+	core.KindTimerAdvanced:       ofNode("timer-advanced", func(fx core.TimerAdvanced) core.NodeID { return fx.Node }),
 	core.KindStateChanged:        ofNode("state-changed", func(fx core.StateChanged) core.NodeID { return fx.Node }),
 	core.KindReadyTaken:          ofNode("ready-taken", func(fx core.ReadyTaken) core.NodeID { return fx.Node }),
 	core.KindMessageSent:         ofMessage("message-sent", func(fx core.MessageSent) *core.Message { return fx.Message }),

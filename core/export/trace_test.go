@@ -118,6 +118,7 @@ func everyEffect() []core.Effect {
 		core.UnreachableReported{Node: 1, Peer: 2}, core.ClientAdded{Client: 1}, core.ClientSent{Client: 1, Node: 1},
 		core.ClientDone{Client: 1}, core.Logged{Node: 1}, core.ContractBroken{Node: 1}, core.ChangeCovered{Node: 1}, core.OptionsChanged{Node: 1}, core.DiskCopied{Node: 1}, core.DiskRestored{Node: 1}, core.ClusterForced{Node: 1},
 		core.TransferAborted{Node: 1, To: 2}, core.SnapshotProvided{Node: 1}, core.RuleIgnored{Node: 1}, core.DistanceSet{Node: 1},
+		core.TimerAdvanced{Node: 1},
 	}
 }
 

@@ -245,6 +245,7 @@ func TestAnythingAtAll(t *testing.T) {
 			// These must not happen, cannot happen, or don't have to.
 		case core.KindChangeCovered: // see TestSnapshotsOvertakeQueuedChanges
 		case core.KindDistanceSet: // Random faults never move a node.
+		case core.KindTimerAdvanced: // It needs an option that these runs lack.
 		default:
 			require.Positive(t, met[kind], "no run had an effect of kind %d", kind)
 		}

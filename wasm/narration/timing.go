@@ -17,7 +17,7 @@ import (
 // and otherwise "".
 func (t *teller) timing(group []*act) say.Text {
 	if group[0].hasTimedOut() {
-		return describeTimeouts(group)
+		return say.Sentences(describeTimeouts(group), describeAdvance(group[0]))
 	}
 	for _, a := range group {
 		if a.decision == nil {
@@ -43,6 +43,14 @@ func (a *act) hasTimedOut() bool {
 }
 
 func hasElectionTimer(n *view.Node) bool { return n.Timer != nil && n.Timer.Election }
+
+// describeAdvance says why a timer ran out before its timeout had passed; "" if it didn't.
+func describeAdvance(a *act) say.Text {
+	if a.was().Timer.Advanced == 0 {
+		return ""
+	}
+	return say.Fill("As in etcd, {node} skipped {time} ms of its timeout after it started.", a.Node, millis(a.was().Timer.Advanced))
+}
 
 // describeTimeouts states each node's election timeout. For a single node, it may add how soon the next node would have
 // timed out.

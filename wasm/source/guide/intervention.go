@@ -155,6 +155,8 @@ func (n *notes) effect(fx core.Effect) {
 		}
 	case core.TimeoutSet:
 		n.add("", "The library has no call that sets the election timeout, so Glassraft writes it into the field randomizedElectionTimeout.")
+	case core.TimerAdvanced:
+		n.add("", say.Fill("Like etcd, the driver advances the election timer of {node}, which has just started, by calling Tick many times.", fx.Node))
 	case core.HardStateSaved:
 		if n.ran(loadsCommit) && fx.After.Commit > fx.Before.Commit {
 			n.add(loadsCommit, say.Fill("The disk has commit index {saved}. The driver reports {reported} instead, because its state machine has applied that much.",

@@ -120,6 +120,7 @@ var effectVisibilities = map[core.EffectKind]effectVisibility{
 	core.KindLinksCut:        alwaysShown,
 	core.KindLinksMended:     alwaysShown,
 	core.KindDistanceSet:     alwaysShown,
+	core.KindTimerAdvanced:   alwaysShown,
 	core.KindClockSet:        alwaysShown,
 	core.KindDiskSet:         alwaysShown,
 	core.KindNodeStuck:       alwaysShown,
