@@ -17,7 +17,7 @@ const Etcd = "etcd"
 // gives nearly the same range, and lets people change the heartbeat and the timeout separately, as etcd's flags do.
 const etcdSettings = "tick-us=1000 election-tick=1000 heartbeat-tick=100 prevote=true checkquorum=true read-only=safe " +
 	"max-size-per-msg=1048576 inflight=512 async-storage-writes=false blocking-writes=true " +
-	"initial-election-tick-advance=true latency-min-us=500 latency-max-us=2000"
+	"initial-election-tick-advance=true etcd-limits=true latency-min-us=500 latency-max-us=2000"
 
 // ExpandSettings returns a list of name=value settings with its shorthands written out, to be applied in order:
 //

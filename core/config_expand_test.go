@@ -30,7 +30,7 @@ func TestExpandSettings(t *testing.T) {
 
 func TestOtherSettingsOverrideEtcds(t *testing.T) {
 	t.Parallel()
-	const local, rest = " seed=1 latency-min-us=500 latency-max-us=2000 ", " checkquorum=true inflight=512 blocking-writes=true initial-election-tick-advance=true"
+	const local, rest = " seed=1 latency-min-us=500 latency-max-us=2000 ", " checkquorum=true inflight=512 blocking-writes=true initial-election-tick-advance=true etcd-limits=true"
 	for list, want := range map[string]string{
 		"etcd":                        "election-tick=1000 election-tick-top=1999 heartbeat-tick=100 prevote=true",
 		"etcd election-tick=500":      "election-tick=500 election-tick-top=999 heartbeat-tick=100 prevote=true",
