@@ -6,15 +6,16 @@ import (
 	"strings"
 )
 
-// This file defines the shorthands that people can use when they change settings in a dialog or with a flag. Scripts
-// have no shorthands: there, each name sets one field.
+// This file defines the shorthands that people can use when they change settings in a dialog or with a flag. In a
+// script, each name sets one field, unless the config line has the word Etcd.
 
-// Etcd is the word that ExpandSettings replaces with the settings of "etcd on a local network".
+// Etcd is the word that ExpandSettings replaces with etcd's Raft settings.
 const Etcd = "etcd"
 
-// etcdSettings describe an etcd server without flags (raftConfig in its bootstrap.go, and NewConfig in package embed),
-// and a local network. etcd's tick is its heartbeat interval, so its timeouts are multiples of 100 ms. A tick of 1 ms
-// gives nearly the same range, and lets people change the heartbeat and the timeout separately, as etcd's flags do.
+// etcdSettings are the Raft settings of an etcd server without flags (raftConfig in its bootstrap.go, and NewConfig in
+// package embed), and a local network. etcd's tick is its heartbeat interval, so its timeouts are multiples of 100 ms. A
+// tick of 1 ms gives nearly the same range, and lets people change the heartbeat and the timeout separately, as etcd's
+// flags do. Scripts depend on these values, so they must not change.
 const etcdSettings = "tick-us=1000 election-tick=1000 heartbeat-tick=100 prevote=true checkquorum=true read-only=safe " +
 	"max-size-per-msg=1048576 inflight=512 async-storage-writes=false blocking-writes=true " +
 	"initial-election-tick-advance=true etcd-limits=true latency-min-us=500 latency-max-us=2000"

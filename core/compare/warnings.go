@@ -13,6 +13,9 @@ const AwaitLeader = "run until leader != none"
 
 // Warnings returns what the reader must know before trusting the figures.
 func (c *Comparison) Warnings() (warnings []say.Text) {
+	if c.hasSameSides() {
+		warnings = append(warnings, say.Text("Both sides are the same. Change at least one setting."))
+	}
 	counted, _ := c.Observed()
 	if counted < len(c.Repeats) && counted > 0 {
 		warnings = append(warnings, say.Count(len(c.Repeats)-counted,
@@ -42,6 +45,19 @@ func (c *Comparison) Warnings() (warnings []say.Text) {
 		}
 	}
 	return warnings
+}
+
+// hasSameSides reports whether the sides differ only in their comments, or in their seeds, of which B's isn't used.
+func (c *Comparison) hasSameSides() bool {
+	a, b := *c.Scripts[A], *c.Scripts[B]
+	b.Config.Seed = a.Config.Seed
+	isSame := func(x, y script.Command) bool {
+		if ex, ey := eventOf(x), eventOf(y); ex != nil && ey != nil { // An add-nodes command may name its options or inherit them.
+			return ex.String() == ey.String()
+		}
+		return x.Action.String() == y.Action.String()
+	}
+	return a.Config == b.Config && slices.EqualFunc(a.Commands, b.Commands, isSame)
 }
 
 // lastingOutage warns if an outage was still going on when a run ended, because its length is then only a lower bound.

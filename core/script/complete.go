@@ -28,7 +28,7 @@ func Complete(line string) (from int, words []string) {
 	i := slices.IndexFunc(verbs, func(v Verb) bool { return v.Name == name })
 	switch {
 	case name == configVerb:
-		return from, filterByPrefix(typed, withEqualsSign(core.ConfigNames()))
+		return from, filterByPrefix(typed, append(withEqualsSign(core.ConfigNames()), core.Etcd))
 	case i < 0:
 		return from, nil
 	}

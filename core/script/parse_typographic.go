@@ -3,7 +3,7 @@ package script
 import (
 	"errors"
 	"fmt"
-	"maps"
+	"slices"
 	"strings"
 
 	"glassraft/core/internal/syntax"
@@ -52,7 +52,7 @@ func (p *fileParser) diagnoseTypography(start int, err error) error {
 func (p *fileParser) tryStatement(lines []string) (end int, valid bool) {
 	again := fileParser{
 		file:  &File{Config: p.file.Config, Interaction: p.file.Interaction, Commands: p.file.Commands},
-		lines: lines, started: p.started, optionsSet: maps.Clone(p.optionsSet), step: p.step,
+		lines: lines, started: p.started, settings: slices.Clone(p.settings), onEtcd: p.onEtcd, step: p.step,
 	}
 	err := again.parseStatement()
 	return again.at, err == nil
