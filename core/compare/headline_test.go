@@ -76,8 +76,8 @@ func TestWarnings(t *testing.T) {
 	for _, test := range []struct{ run, with, want string }{
 		{tuned + busy + "crash 1\n", leases, "Lease reads can be stale"},
 		{"config " + leases + " checkquorum=true\n" + busy, "read-only=safe", "Lease reads can be stale"},
-		{busy, "write-max-us=90000", "disk times have no effect"},
-		{busy + "disk 1 1%\n", "prevote=true", "On both sides, disk times have no effect"},
+		{busy, "write-max-us=90000 blocking-writes=false", "disk times have no effect"},
+		{"config blocking-writes=false\n" + busy + "disk 1 1%\n", "prevote=true", "On both sides, disk times have no effect"},
 		{busy, "async-storage-writes=true", "Without “async-storage-writes=true”, disk times have no effect"},
 		{busy + "crash 1\ncrash 2\n", "prevote=true", "some runs end in an outage"},
 		{busy + "hostility rough for=200ms seed=3\n", "prevote=true", "line 8 sets a seed"},

@@ -31,6 +31,7 @@ func (c *Comparison) Warnings() (warnings []say.Text) {
 	if !isExposed && slices.ContainsFunc(slices.Concat(nodeOptions(c.Scripts[A]), nodeOptions(c.Scripts[B])), hasLeases) {
 		warnings = append(warnings, say.Text("Lease reads can be stale if a leader is cut off or frozen, although no repeat came to that."))
 	}
+	warnings = append(warnings, c.diskNotes()...)
 	names := c.Names()
 	for _, describe := range []func(side int) say.Text{c.lastingOutage, c.rareOutage, c.firstElection, c.ignoredDiskTimes, c.fixedSeed} {
 		texts := [2]say.Text{describe(A), describe(B)}
@@ -87,12 +88,13 @@ func (c *Comparison) firstElection(side int) say.Text {
 	return ""
 }
 
-// ignoredDiskTimes warns if a side's writes take no time, although it sets disk times or those of the other side take time.
+// ignoredDiskTimes warns if the user has left a side's writes instant, although it sets disk times or those of the other
+// side take time.
 func (c *Comparison) ignoredDiskTimes(side int) say.Text {
 	isInstant := func(o core.Options) bool { return !o.WritesTakeTime() }
 	own, other := c.Scripts[side], c.Scripts[1-side]
-	shouldMatter := own.Config.Disk != core.BaseConfig().Disk || !slices.ContainsFunc(nodeOptions(other), isInstant)
-	if c.Repeats[0].Sides[side].ignoredDiskTime || shouldMatter && slices.ContainsFunc(nodeOptions(own), isInstant) {
+	shouldMatter := hasDiskTimes(own) || own.Config.Disk != core.BaseConfig().Disk || !slices.ContainsFunc(nodeOptions(other), isInstant)
+	if shouldMatter && slices.ContainsFunc(nodeOptions(own), isInstant) {
 		return say.Fill("disk times have no effect, because writes take no time. Set {option} or {other}.",
 			say.Verbatim("blocking-writes=true"), say.Verbatim("async-storage-writes=true"))
 	}

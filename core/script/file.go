@@ -36,8 +36,11 @@ type File struct {
 	// scripts.
 	Interaction bool
 	Meanings    Meanings // see ParseAs
-	Commands    []Command
-	Closing     string // the comment after the last command, in the form of Command.Comment
+	// ChoosesWrites reports whether the config line or an add-nodes command sets blocking-writes or async-storage-writes,
+	// even to false. A comparison may otherwise choose.
+	ChoosesWrites bool
+	Commands      []Command
+	Closing       string // the comment after the last command, in the form of Command.Comment
 
 	lines        []string // the script's lines, each with its original line ending
 	commentLines []int    // the indexes of the lines that are comments, in order
@@ -121,7 +124,8 @@ func Format(config core.Config, events []core.Event) string {
 // type Answer become comments.
 func (f *File) String() string {
 	var b strings.Builder
-	b.WriteString(WithMark(Format(f.Config, nil), f.MarkedMeanings()))
+	header := strings.TrimSuffix(Format(f.Config, nil), "\n") + f.instantWritesSetting() + "\n"
+	b.WriteString(WithMark(header, f.MarkedMeanings()))
 	for _, c := range f.Commands {
 		b.WriteString(c.Comment)
 		if a, is := c.Action.(Answer); is {
