@@ -18,6 +18,9 @@ func explainSetDisk(s nodeStep) string {
 	case d.Before == core.Hangs:
 		return explainDiskRecovery(s, d)
 	}
+	if s.now.BlockingWrites { // Applying takes no time.
+		return say.Fill("{node}’s disk works at {percentage} of its usual speed, from its next write on.", d.Node, d.After)
+	}
 	text := say.Fill("{node}’s disk and state machine work at their usual speed.", d.Node)
 	if d.After != normalSpeed {
 		text = say.Fill("{node}’s disk and state machine work at {percentage} of their usual speed.", d.Node, d.After)

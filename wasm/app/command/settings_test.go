@@ -173,6 +173,18 @@ func TestDiskActionsSayWhetherHeartbeatsWait(t *testing.T) {
 	}
 }
 
+func TestTheHintOfASlowDiskIsTrueForEveryKindOfWrite(t *testing.T) {
+	t.Parallel()
+	const timed, instant = "At 100%, a write takes 1", "take no time"
+	m := after(oneDown, "restart 3 async-storage-writes=true", "crash 2", "restart 2 blocking-writes=true")(t)
+	for node, want := range map[string][2]bool{"1": {false, true}, "2": {true, false}, "3": {true, false}, "all": {true, true}} {
+		shown := fill(t, m, action.SetDiskSpeed, "node", node)
+		hint := m.Dialogs.Current.Action.Fields[1].CurrentHint(shown)
+		require.Equal(t, want, [2]bool{strings.Contains(hint, timed), strings.Contains(hint, instant)}, hint)
+		pagetest.Press(t, m, action.CloseDialog)
+	}
+}
+
 func TestFormsAcceptWhatPeopleType(t *testing.T) {
 	t.Parallel()
 	for _, row := range []struct {

@@ -36,7 +36,7 @@ func TestANodeShowsWhatFitsIntoIt(t *testing.T) {
 		{5, "clock 2 50%\ncampaign 2", "S2 / candidate / clock 50% / term 2", "S2 candidate clock 50% term 2, commit 2, clock at 50%"},
 		{7, "campaign 2\nprocess-ready 2", "S2 / candidate / term 2", "S2 candidate term 2, commit 2"},
 		{7, "", "S2 / follower / term 1", "S2 follower term 1, commit 2"},
-		{7, "disk 2 10%", "S2 / follower / term 1", "S2 follower term 1, commit 2, disk at 10%"},
+		{7, "disk 2 10%", "S2 / follower / term 1", "S2 follower term 1, commit 2, slow disk at 10%"},
 		{10, "pause 2\nclock 2 50%", "2", "node 2 follower term 1, commit 2, frozen, clock at 50%"},
 	} {
 		s := scene.Draw(scenetest.AfterScript(t, ledBy1(row.nodes)+row.line+"\n"))
@@ -44,7 +44,7 @@ func TestANodeShowsWhatFitsIntoIt(t *testing.T) {
 		require.Equal(t, row.words, scenetest.WordsIn(s, "node.2"))
 		require.Equal(t, row.name, scenetest.Attr(node, "aria-label"))
 		if row.line == "disk 2 10%" {
-			require.Equal(t, "disk 10%", scenetest.WordsIn(s, "tag.S2"), "the disc has no room for it")
+			require.Equal(t, "slow disk", scenetest.WordsIn(s, "tag.S2"), "the disc has no room for it")
 		}
 		_, hasSign := scenetest.Find(s, "node.2.sign")
 		require.Equal(t, row.nodes == 10, hasSign, "a sign stands in for the word")
@@ -159,7 +159,7 @@ func TestANodeShowsThatItWaitsForABlockingWrite(t *testing.T) {
 		"":                               "S1 / leader / term 1",
 		"propose 1 set x 2\nrun for 1ms": "S1 / leader / writing / term 1",
 		"propose 1 set x 2\nrun for 2ms": "S1 / leader / term 1",
-		"disk 1 1%\npropose 1 set x 2\nrun for 99ms": "S1 / leader / writing / term 1",
+		"disk 1 1%\npropose 1 set x 2\nrun for 99ms": "S1 / leader / slow disk / term 1",
 	} {
 		require.Equal(t, want, scenetest.WordsIn(scene.Draw(scenetest.AfterScript(t, start+lines+"\n")), "node.1"), lines)
 	}
