@@ -21,7 +21,7 @@ func TestEtcdsSettingsAreOnlyAStartingPoint(t *testing.T) {
 	for text, want := range map[string]string{
 		"config election-tick=5000 election-tick-top=9999\n" + led:                 "election-tick=5000 election-tick-top=9999 heartbeat-tick=100 prevote=true",
 		"config heartbeat-tick=50 prevote=false\n" + led:                           "election-tick-top=1999 checkquorum=true",
-		"add-nodes 1 voters=(1) election-tick=8000 election-tick-top=8100\n":       "(1) election-tick=8000 election-tick-top=8100 heartbeat-tick=100",
+		"add-nodes 1 voters=(1) election-tick=8000 election-tick-top=8100\n":       "(1) election-tick=8000 election-tick-top=8100\n",
 		led + "link latency-min-us=10000 latency-max-us=20000 loss=1%\n":           "link loss=1%\n",
 		parseOnEtcd(t, "config prevote=false\n"+led).String()[len("glassraft 1"):]: "heartbeat-tick=100 checkquorum=true",
 	} {

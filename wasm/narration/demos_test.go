@@ -116,7 +116,7 @@ func (l *lecture) play(steps string) {
 
 const lagging = "go; crash $F; propose $L set x 1; propose $L set y 2; go; !; snapshot $L; compact $L 3; restart $F"
 
-// etcd turns a configuration into "etcd on a local network".
+// etcd gives a configuration etcd's Raft settings.
 func etcd(c *core.Config) {
 	for _, setting := range core.ExpandSettings([]string{core.Etcd}) {
 		name, value, _ := strings.Cut(setting, "=")
@@ -169,7 +169,7 @@ func TestDemonstrationsReadLikeLessons(t *testing.T) {
 			c.Link.LatencyMin, c.Link.LatencyMax = 200*core.Millisecond, 300*core.Millisecond
 		}},
 		{"a hand-over", "go; !; transfer-leadership from=$L to=$F; 4", usual},
-		{"etcd on a local network", "go; propose $L set x 5; go; disk $F 1%; propose $L set x 6; go; crash $L; go", etcd},
+		{"etcd's Raft settings", "go; propose $L set x 5; go; disk $F 1%; propose $L set x 6; go; crash $L; go", etcd},
 	} {
 		l := newLecture(t, 5, demo.change)
 		l.play(demo.steps)
