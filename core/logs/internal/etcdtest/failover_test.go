@@ -20,7 +20,15 @@ import (
 
 // BenchmarkFailover kills the leader of a real etcd once in each iteration. It reports the mean time without a leader, and the
 // ratio of package compare's figure to that. make bench-etcd runs it.
-func BenchmarkFailover(b *testing.B) {
+func BenchmarkFailover(b *testing.B) { benchmarkOutage(b, (*cluster).failOver, "crash $leader\n") }
+
+// BenchmarkRestartAll is like BenchmarkFailover, but kills and restarts all three members.
+func BenchmarkRestartAll(b *testing.B) {
+	benchmarkOutage(b, (*cluster).restartAll, "power-cut\nrestart 1\nrestart 2\nrestart 3\n")
+}
+
+// benchmarkOutage compares the outage that cause measures in a real etcd with that of the script commands.
+func benchmarkOutage(b *testing.B, cause func(c *cluster, timeout time.Duration) time.Duration, commands string) {
 	root, err := Folder()
 	require.NoError(b, err)
 	release := Servers[len(Servers)-1]
@@ -36,9 +44,9 @@ func BenchmarkFailover(b *testing.B) {
 			c.run()
 			var total time.Duration
 			for b.Loop() {
-				total += c.failOver(time.Duration(timeout) * time.Millisecond)
+				total += cause(c, time.Duration(timeout)*time.Millisecond)
 			}
-			measured, simulated := 1000*total.Seconds()/float64(b.N), simulateFailover(b, timeout, heartbeat)
+			measured, simulated := 1000*total.Seconds()/float64(b.N), simulateOutage(b, commands, timeout, heartbeat)
 			b.ReportMetric(0, "ns/op")
 			b.ReportMetric(measured, "etcd-ms")
 			b.ReportMetric(simulated, "compare-ms")
@@ -47,7 +55,20 @@ func BenchmarkFailover(b *testing.B) {
 	}
 }
 
-var becameLeader = regexp.MustCompile(`"ts":"([^"]+)"[^\n]* became leader at term`)
+// loggedAt returns the time of the first line with this text, among those that the member has logged after a moment.
+func (m *member) loggedAt(text string, after time.Time) time.Time {
+	for _, line := range regexp.MustCompile(`"ts":"([^"]+)"[^\n]*`+regexp.QuoteMeta(text)).FindAllSubmatch(m.log()[m.startOffset:], -1) {
+		at, err := time.Parse(time.RFC3339Nano, string(line[1]))
+		require.NoError(m.t, err)
+		if at.After(after) {
+			return at
+		}
+	}
+	m.t.Fatalf("%s has not logged %q", m.name, text)
+	return time.Time{}
+}
+
+const becameLeader = " became leader at term"
 
 // failOver kills the leader while a client writes to it, and returns the time until another member logs that it leads. It
 // then starts the killed member again.
@@ -67,18 +88,32 @@ func (c *cluster) failOver(timeout time.Duration) time.Duration {
 	stopWriting()
 	writer.Wait()
 
-	lines := becameLeader.FindAllSubmatch(c.leader().log(), -1)
-	require.NotEmpty(c.t, lines)
-	elected, err := time.Parse(time.RFC3339Nano, string(lines[len(lines)-1][1]))
-	require.NoError(c.t, err)
+	elected := c.leader().loggedAt(becameLeader, killed)
 	old.start()
 	old.awaitReady()
 	return elected.Sub(killed)
 }
 
-// simulateFailover returns the mean time without a leader that compare gives for the same crash, in milliseconds.
-func simulateFailover(b *testing.B, timeout, heartbeat int) float64 {
-	f, err := script.Parse("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nadd-clients 1\nrun for 500ms\ncrash $leader\n")
+// restartAll kills all members and starts them again. It returns the time from the mean moment at which they have created
+// their raft nodes, and with them their tickers, until one logs that it leads. That leaves out the time to load the process
+// and its data, which compare doesn't simulate.
+func (c *cluster) restartAll(time.Duration) time.Duration {
+	for _, m := range c.members {
+		m.kill()
+	}
+	killed := time.Now()
+	c.start()
+	var starting time.Duration
+	for _, m := range c.members {
+		m.awaitReady()
+		starting += m.loggedAt("newRaft ", killed).Sub(killed)
+	}
+	return c.leader().loggedAt(becameLeader, killed).Sub(killed) - starting/time.Duration(len(c.members))
+}
+
+// simulateOutage returns the mean time without a leader that compare gives for the commands, in milliseconds.
+func simulateOutage(b *testing.B, commands string, timeout, heartbeat int) float64 {
+	f, err := script.Parse("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nadd-clients 1\nrun for 500ms\n" + commands)
 	require.NoError(b, err)
 	f, err = compare.OnEtcd(f)
 	require.NoError(b, err)
