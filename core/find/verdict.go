@@ -76,7 +76,7 @@ func (r *Run) recordEvaluation(q *query, unchecked error) {
 
 // whyUnjudged returns an error if a finished run doesn't show that a condition is false.
 func (r *Run) whyUnjudged(e evaluation) error {
-	return cmp.Or(e.unchecked, verdict.Run(e.condition, r.Cluster, r.machine))
+	return cmp.Or(e.unchecked, verdict.OfRun(e.condition, r.Cluster, r.machine))
 }
 
 // checkJudged is like whyUnjudged, for all conditions that were evaluated in the run.
@@ -121,10 +121,10 @@ func (r Result) Verdict(c script.Condition) error {
 	for _, fault := range r.KnownFaults() {
 		add(Gap{fault.Runs, fault.String() + "; do more runs"})
 	}
-	return verdict.Search(r.Runs, unjudged, commonest.Reason)
+	return verdict.OfSearch(r.Runs, unjudged, commonest.Reason)
 }
 
 // Verdict is like Result.Verdict, for an exhaustive search without a Witness.
 func (x Explored) Verdict() error {
-	return verdict.Search(x.States, x.unjudged.Runs, x.unjudged.Reason)
+	return verdict.OfSearch(x.States, x.unjudged.Runs, x.unjudged.Reason)
 }

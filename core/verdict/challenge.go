@@ -23,9 +23,9 @@ func Moves(c *challenge.Challenge) (moves []string, stated bool) {
 	return c.Solution, c.Solution != nil
 }
 
-// Attempt returns the verdict of an attempt that has played the Moves. moveErr is the error of a move that wasn't
+// OfAttempt returns the verdict of an attempt that has played the Moves. moveErr is the error of a move that wasn't
 // possible, or nil.
-func Attempt(a *challenge.Attempt, moveErr error) error {
+func OfAttempt(a *challenge.Attempt, moveErr error) error {
 	if moveErr != nil {
 		return fmt.Errorf("%w: %w", ErrUnsolved, moveErr)
 	}
@@ -35,8 +35,8 @@ func Attempt(a *challenge.Attempt, moveErr error) error {
 	return nil
 }
 
-// Copy returns an error unless the challenge inside a result, which the player can alter, equals one of the originals.
-func Copy(copied *challenge.Definition, originals []*challenge.Definition) error {
+// OfCopy returns an error unless the challenge inside a result, which the player can alter, equals one of the originals.
+func OfCopy(copied *challenge.Definition, originals []*challenge.Definition) error {
 	switch i := copied.Original(originals); {
 	case i < 0:
 		return errors.New("there is no original to compare the result's copy of the challenge with")

@@ -78,16 +78,16 @@ func (s *Script) Failures(differences []script.Difference) (list []Failure) {
 	for _, request := range s.runner.Malformed() {
 		list = append(list, Failure{Line: request.Line, Err: request.Err})
 	}
-	list = append(list, Commands(s.file, differences)...)
+	list = append(list, OfCommands(s.file, differences)...)
 	if err := s.checkComplete(); err != nil {
 		list = append(list, Failure{Err: err})
 	}
 	return list
 }
 
-// Commands returns the failures of a file's commands alone, without judging their run. That is enough for the setup of
+// OfCommands returns the failures of a file's commands alone, without judging their run. That is enough for the setup of
 // a challenge, which only prepares the moves.
-func Commands(file *script.File, differences []script.Difference) (list []Failure) {
+func OfCommands(file *script.File, differences []script.Difference) (list []Failure) {
 	for _, note := range file.Notes() {
 		if note.Fails {
 			list = append(list, Failure{Line: note.Line, Err: errors.New(note.Text)})

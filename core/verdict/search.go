@@ -18,9 +18,10 @@ func Searchable(c script.Condition, start script.Situation) error {
 	return c.CheckVaries()
 }
 
-// Run returns an error if a run in which a condition never held doesn't show that it is false, although each evaluation
-// had a result. m is nil for a built-in state machine.
-func Run(c script.Condition, cluster *core.Cluster, m *machine.Checker) error {
+// OfRun is for a run in which a condition was false after every event. It returns an error if that says nothing: the
+// condition names a node that the run lacks, or it is about safety and some answers weren't judged. m is nil for a
+// built-in state machine.
+func OfRun(c script.Condition, cluster *core.Cluster, m *machine.Checker) error {
 	if int(c.LastNode()) > len(cluster.Nodes()) {
 		return fmt.Errorf("there is no %v; correct the condition, or start with more nodes", c.LastNode())
 	}
@@ -30,9 +31,9 @@ func Run(c script.Condition, cluster *core.Cluster, m *machine.Checker) error {
 	return nil
 }
 
-// Search returns the verdict of a search that has found nothing. A search goes on past a run that it can't judge, and
+// OfSearch returns the verdict of a search that has found nothing. A search goes on past a run that it can't judge, and
 // passes unless it could judge none. reason says why it couldn't judge one of them.
-func Search(runs, unjudged int, reason string) error {
+func OfSearch(runs, unjudged int, reason string) error {
 	if unjudged > 0 && unjudged >= runs {
 		return fmt.Errorf("no run could be judged: %s", reason)
 	}

@@ -58,11 +58,11 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 		printGoals(&played, a)
 	}
 	if stated && fails == nil {
-		fails = verdict.Attempt(a, nil)
+		fails = verdict.OfAttempt(a, nil)
 	}
 	ending := describeVerdict(a, h)
 	if c.Result != nil && fails == nil {
-		if err := verdict.Copy(c.Definition(), builtInChallenges()); err != nil {
+		if err := verdict.OfCopy(c.Definition(), builtInChallenges()); err != nil {
 			ending = ""
 			fails = fmt.Errorf("%s: not verified: %w; to check it against yours, run: glassraft grade -challenge YOUR-FILE %[1]s", name, err)
 		}
