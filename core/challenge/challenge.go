@@ -200,8 +200,18 @@ func (c *Challenge) runSetup(watch func(*history.History) error) error {
 	if r.Stopped() == nil && len(r.History().Cluster().Nodes()) == 0 {
 		return errors.New("the challenge has no nodes; begin its setup with a line such as: add-nodes 3 voters=(1,2,3)")
 	}
+	if r.Stopped() != nil {
+		return r.Stopped()
+	}
 	c.setup = r.History().Events()
-	return r.Stopped()
+	for _, command := range c.file.Commands {
+		if goal, is := command.Action.(script.Reach); is {
+			if err := checkTestable(goal, r.History()); err != nil {
+				return script.LineError{Line: command.Line, Err: err}
+			}
+		}
+	}
+	return nil
 }
 
 // Config returns the configuration of the run in which the challenge is played.
