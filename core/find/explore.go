@@ -40,8 +40,8 @@ type Explored struct {
 	Gap Gap
 	// StepGap counts the states in which the single-step checks were off or had ended early; see Result.StepGaps.
 	StepGap Gap
-
-	unjudged Gap // the states in which a condition couldn't be checked
+	// Unjudged counts the states in which a condition couldn't be checked. They may reach the goal, even if All is true.
+	Unjudged Gap
 }
 
 // statesMax limits the number of states, to keep Explore within a few gigabytes of memory. Reaching it
@@ -81,7 +81,7 @@ func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress fu
 	x.gap.add(checksKey(first.Run))
 	x.stepGap.add(stepsKey(first.Run))
 	x.unjudged.addError(first.checkJudged())
-	result.Gap, result.StepGap, result.unjudged = x.gap, x.stepGap, x.unjudged
+	result.Gap, result.StepGap, result.Unjudged = x.gap, x.stepGap, x.unjudged
 	from := 0
 	for result.Depth < depthMax && !result.All && result.Witness == nil {
 		to := len(x.tree)
@@ -94,7 +94,7 @@ func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress fu
 		}
 		from = to
 		result.States, result.All = len(x.tree), len(x.tree) == to
-		result.Gap, result.StepGap, result.unjudged, result.HasPanic = x.gap, x.stepGap, x.unjudged, x.hasPanic
+		result.Gap, result.StepGap, result.Unjudged, result.HasPanic = x.gap, x.stepGap, x.unjudged, x.hasPanic
 		if !result.All {
 			result.Depth++
 		}

@@ -124,6 +124,9 @@ func (w World) logResult(t T, result Result, c script.Condition) {
 	if c.AboutSteps() && result.Found[0].Seed == 0 {
 		gaps = append(gaps, result.StepGaps()...)
 	}
+	if unjudged := result.Unjudged(c); unjudged.Runs > 0 && result.Found[0].Seed == 0 {
+		gaps = append(gaps, unjudged)
+	}
 	for _, gap := range append(gaps, result.RecoveryGaps()...) {
 		if w.Retries && gap.Reason == gapReasons[checksOwnMachine] {
 			gap.Reason = "Linearizability was not checked, and retries only for getting the same answer"

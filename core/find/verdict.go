@@ -100,31 +100,52 @@ func addUnjudged(c Coverage, r *Run) {
 	}
 }
 
-// Verdict is for a search whose goal When(c) was not reached. It returns an error if that is no pass: if none of the
-// runs could be judged, or if the condition is about safety and the replicas' states couldn't be compared.
+// Unjudged counts the runs that couldn't be judged for the goal When(c), and gives the most common reason. It leaves out
+// the KnownFaults. Report it wherever you report that nothing was found.
+func (r Result) Unjudged(c script.Condition) Gap {
+	gap := sumOf(r.unjudgedByReason(c))
+	if gap.Runs > 0 {
+		gap.Reason = "the condition couldn't be judged: " + gap.Reason
+	}
+	return gap
+}
+
+func (r Result) unjudgedByReason(c script.Condition) (gaps []Gap) {
+	for _, key := range slices.Sorted(maps.Keys(r.Coverage)) {
+		if reason, is := strings.CutPrefix(key, unjudgedPrefix(c)); is {
+			gaps = append(gaps, Gap{r.Coverage[key], reason})
+		}
+	}
+	return gaps
+}
+
+// sumOf adds up the runs of several gaps, and keeps the reason of the largest.
+func sumOf(gaps []Gap) (sum Gap) {
+	most := 0
+	for _, gap := range gaps {
+		sum.Runs += gap.Runs
+		if gap.Runs > most {
+			most, sum.Reason = gap.Runs, gap.Reason
+		}
+	}
+	return sum
+}
+
+// Verdict is for a search whose goal When(c) was not reached. It returns an error if the test must fail anyway: if none
+// of the runs could be judged, or if the condition is about safety and the replicas' states couldn't be compared.
 func (r Result) Verdict(c script.Condition) error {
 	if r.Coverage[machineSnapshotsDiffer] > 0 && c.AboutSafety() {
 		return machine.ErrNeedsState
 	}
-	unjudged, commonest := 0, Gap{}
-	add := func(gap Gap) {
-		unjudged += gap.Runs
-		if gap.Runs > commonest.Runs {
-			commonest = gap
-		}
-	}
-	for _, key := range slices.Sorted(maps.Keys(r.Coverage)) {
-		if reason, is := strings.CutPrefix(key, unjudgedPrefix(c)); is {
-			add(Gap{r.Coverage[key], reason})
-		}
-	}
+	gaps := r.unjudgedByReason(c)
 	for _, fault := range r.KnownFaults() {
-		add(Gap{fault.Runs, fault.String() + "; do more runs"})
+		gaps = append(gaps, Gap{fault.Runs, fault.String() + "; do more runs"})
 	}
-	return verdict.OfSearch(r.Runs, unjudged, commonest.Reason)
+	unjudged := sumOf(gaps)
+	return verdict.OfSearch(r.Runs, unjudged.Runs, unjudged.Reason)
 }
 
 // Verdict is like Result.Verdict, for an exhaustive search without a Witness.
 func (x Explored) Verdict() error {
-	return verdict.OfSearch(x.States, x.unjudged.Runs, x.unjudged.Reason)
+	return verdict.OfSearch(x.States, x.Unjudged.Runs, x.Unjudged.Reason)
 }

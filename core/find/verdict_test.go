@@ -137,3 +137,13 @@ func TestNeverPointsToRequestsIfEveryRequestWasRejected(t *testing.T) {
 	require.Contains(t, test.errors, "World.Requests")
 	require.NotContains(t, test.errors, " get ", "a read can't change the state")
 }
+
+func TestNeverCountsTheRunsThatItCouldNotJudge(t *testing.T) {
+	t.Parallel()
+	w, test := find.Usual(), &listener{T: t}
+	w.Events = 5
+	find.Never(test, w, 20, "S5.term > 1000") // Only some runs have five nodes.
+	require.Empty(t, test.errors)
+	require.Regexp(t, `note: in \d+ runs, the condition couldn't be judged: there is no S5`, test.logs)
+	require.NotContains(t, never(t, w, "S1.term > 1000").logs, "couldn't be judged")
+}

@@ -49,7 +49,11 @@ func (f *findCommand) explore(ctx context.Context) error {
 		fmt.Fprintf(f.stderr, "note: %v\n", result.StepGap)
 		gaps = true
 	}
-	checked := gapCaveat(gaps)
+	hasUnjudged := result.Unjudged.Runs > 0 && result.Witness == nil && result.Verdict() == nil
+	if hasUnjudged {
+		fmt.Fprintf(f.stderr, "note: %d of %s couldn't be judged: %s\n", result.Unjudged.Runs, english.Count(result.States, "state"), result.Unjudged.Reason)
+	}
+	checked := gapCaveat(gaps || hasUnjudged)
 	switch {
 	case err != nil:
 		return err
@@ -69,6 +73,8 @@ func (f *findCommand) explore(ctx context.Context) error {
 	case result.Verdict() != nil:
 		fmt.Fprintf(f.stderr, "%v: undecided, because %v\n", f.conditions[0], result.Verdict())
 		return cli.ErrUndecided
+	case result.All && hasUnjudged:
+		fmt.Fprintf(f.stderr, "%v: never%s.\n", f.conditions[0], checked)
 	case result.All:
 		fmt.Fprintf(f.stderr, "%v: never%s. These are all states that this world has.\n", f.conditions[0], checked)
 	default:

@@ -64,7 +64,11 @@ func (f *findCommand) report(r shardResults) error {
 			safetyHasGaps := len(gaps) > 0 && isAboutSafety(r.Conditions[i])
 			stepsHaveGaps := len(stepGaps) > 0 && isAboutSteps(r.Conditions[i])
 			recoveryHasGaps := len(recoveryGaps) > 0 && isAboutRecovery(r.Conditions[i])
-			caveat := gapCaveat(safetyHasGaps || stepsHaveGaps || recoveryHasGaps)
+			unjudged := r.unjudged(i)
+			if unjudged.Runs > 0 {
+				fmt.Fprintf(f.stderr, "note: %v\n", unjudged)
+			}
+			caveat := gapCaveat(safetyHasGaps || stepsHaveGaps || recoveryHasGaps || unjudged.Runs > 0)
 			if len(known) > 0 {
 				caveat += ", apart from known faults"
 			}
@@ -114,7 +118,13 @@ func (f *findCommand) report(r shardResults) error {
 	return nil
 }
 
-// verdict returns an error if it is no pass that the search has found no run for its i-th condition.
+// unjudged counts the runs that couldn't be judged for the i-th condition, whose verdict must be nil.
+func (r shardResults) unjudged(i int) find.Gap {
+	c, _ := script.ParseCondition(r.Conditions[i]) // verdict has parsed it without an error.
+	return r.progress().Unjudged(c)
+}
+
+// verdict is for a search that found no run for its i-th condition. It returns an error if that proves nothing.
 func (r shardResults) verdict(i int) error {
 	c, err := script.ParseCondition(r.Conditions[i])
 	if err != nil {
