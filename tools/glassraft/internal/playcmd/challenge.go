@@ -19,8 +19,9 @@ import (
 	"glassraft/web"
 )
 
-// playChallenge plays the result in a challenge's script, or else its solution, and fails says why that is no pass.
-func (p playCommand) playChallenge(ctx context.Context, name string, parsed *script.File) (fails, err error) {
+// playChallenge plays the moves in a challenge's script: a player's result if it has one, and otherwise the solution.
+// failure says why they don't pass, whereas err means that they couldn't be played or printed.
+func (p playCommand) playChallenge(ctx context.Context, name string, parsed *script.File) (failure, err error) {
 	c, err := scriptfile.Challenge(ctx, name, parsed)
 	if err != nil {
 		return nil, err
@@ -47,7 +48,7 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 		next, err := a.Play(run, text)
 		if err != nil {
 			fmt.Fprintf(p.stderr, "%s: move %d: %v\n", name, a.Count+1, err)
-			fails = verdict.ErrUnsolved
+			failure = verdict.ErrUnsolved
 			break
 		}
 		a = next
@@ -57,29 +58,32 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 		printMarks(&played, a, p.why)
 		printGoals(&played, a)
 	}
-	if stated && fails == nil {
-		fails = verdict.OfAttempt(a, nil)
+	if stated && failure == nil {
+		failure = verdict.OfAttempt(a, nil)
+	}
+	if failure != nil {
+		failure = fmt.Errorf("%s: %w", name, failure)
 	}
 	ending := describeVerdict(a, h)
-	if c.Result != nil && fails == nil {
+	if c.Result != nil && failure == nil {
 		if err := verdict.OfCopy(c.Definition(), builtInChallenges()); err != nil {
 			ending = ""
-			fails = fmt.Errorf("%s: not verified: %w; to check it against yours, run: glassraft grade -challenge YOUR-FILE %[1]s", name, err)
+			failure = fmt.Errorf("%s: not verified: %w; to check it against yours, run: glassraft grade -challenge YOUR-FILE %[1]s", name, err)
 		}
 	}
 	switch {
 	case p.format != nil:
-		return fails, p.export(ctx, name, h)
+		return failure, p.export(ctx, name, h)
 	case p.source.wanted:
-		return fails, p.printSource(ctx, name, h)
+		return failure, p.printSource(ctx, name, h)
 	case p.story:
-		return fails, p.printStory(h)
+		return failure, p.printStory(h)
 	}
 	if played.Len() > 0 {
 		played.WriteString("\n")
 	}
 	_, err = fmt.Fprint(p.stdout, played.String(), ending)
-	return fails, err
+	return failure, err
 }
 
 func builtInChallenges() (list []*challenge.Definition) {
