@@ -3,6 +3,7 @@ package find_test
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -80,7 +81,7 @@ func TestTheModelGoesOnAfterARepeatedOrLateRequest(t *testing.T) {
 
 func TestAModelThatCannotFollowTheLogFailsTheTest(t *testing.T) {
 	t.Parallel()
-	repeated := singleLeader + strings.Repeat("propose 1 @a/1 add\n", 12) + "stabilize\n"
+	repeated := singleLeader + strings.Repeat("propose 1 @a/1 add\n", 70) + "stabilize\n"
 	w := adderWorld(true, 0)
 	require.Contains(t, againErrors(t, w, repeated), "set Retries")
 	w.Retries = true
@@ -103,4 +104,34 @@ func TestYourModelAlsoJudgesTheKeyValueStore(t *testing.T) {
 	w := adderWorld(true, 0)
 	w.Machine = func() fsm.StateMachine { return fsm.NewKV() }
 	require.Contains(t, againErrors(t, w, proposals("set x 1")), "The model doesn't allow")
+}
+
+func TestTheModelMergesPossibilitiesWithEqualStates(t *testing.T) {
+	t.Parallel()
+	for _, request := range []string{"@a/1 sum", "@a/1 add"} {
+		text := proposals(append(slices.Repeat([]string{request}, 9), "sum")...)
+		for _, hasSessions := range []bool{false, true} {
+			require.Empty(t, againErrors(t, adderWorld(hasSessions, 0), text), request)
+			require.Contains(t, againErrors(t, adderWorld(hasSessions, 1000), text), "The model doesn't allow", request)
+		}
+	}
+}
+
+// The model has a partition for each key, so the state after a request for y says nothing about x.
+func TestTheModelKeepsPossibilitiesThatDifferInAnotherPartition(t *testing.T) {
+	t.Parallel()
+	w := storeWorld(false)
+	w.Model.Equal = func(a, b any) bool { return w.Model.DescribeState(a) == w.Model.DescribeState(b) }
+	requests := slices.Concat([]string{"@a/1 append x 1", "@a/1 append x 1"}, slices.Repeat([]string{"@b/1 set y 1"}, 9), []string{"get x"})
+	require.Empty(t, againErrors(t, w, proposals(requests...)))
+	w.Machine = func() fsm.StateMachine { return sessionless{fsm.NewKV()} }
+	require.Empty(t, againErrors(t, w, proposals(requests...)))
+}
+
+// sessionless is a store that executes every repeated request.
+type sessionless struct{ *fsm.KV }
+
+func (s sessionless) Apply(index uint64, data []byte) (fsm.Response, error) {
+	request, _ := fsm.ParseRequest(data)
+	return s.KV.Apply(index, []byte(request.Command))
 }

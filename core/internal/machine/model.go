@@ -35,9 +35,6 @@ type answerJudge struct {
 	stopped         error             // why the model can't follow the log any further
 }
 
-// executionsMax limits the judge's work, because each repeated request can double the possibilities.
-const executionsMax = 64
-
 // execution is a possibility for the requests that a machine has executed.
 type execution struct {
 	operations []porcupine.Operation // in the order of the log; Call is the index
@@ -116,10 +113,6 @@ func (j *answerJudge) execute(spec *Spec, request appliedRequest, mayBeSkipped b
 		}
 	}
 	j.executions = possible
-	if len(possible) > executionsMax {
-		j.stopped = fmt.Errorf("the answers from index %d on were not judged: too many repeated requests may or may not have taken effect; "+
-			"set Retries if the state machine has sessions, or else send each request with a new sequence number", request.index)
-	}
 	if len(possible) > 0 {
 		return finding{}
 	}
@@ -181,21 +174,27 @@ func (e execution) allows(model porcupine.Model, earlier []porcupine.Operation, 
 	}
 	const last = math.MaxInt64
 	next.Call, next.Return = last, last
-	history := append(slices.Clip(earlier), next)
-	parts := [][]porcupine.Operation{history}
-	if model.Partition != nil {
-		parts = model.Partition(history)
-	}
-	for _, part := range parts {
+	for _, part := range partition(model, append(slices.Clip(earlier), next)) {
 		if !slices.ContainsFunc(part, func(o porcupine.Operation) bool { return o.Call == last }) {
 			continue
 		}
-		slices.SortFunc(part, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
 		if ok, state = stepThrough(model, model.Init(), part...); !ok {
 			return false, state
 		}
 	}
 	return true, state
+}
+
+// partition splits a history into the parts that the model judges separately, each in the order of the log.
+func partition(model porcupine.Model, history []porcupine.Operation) [][]porcupine.Operation {
+	if model.Partition == nil {
+		return [][]porcupine.Operation{history}
+	}
+	parts := model.Partition(history)
+	for _, part := range parts {
+		slices.SortFunc(part, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
+	}
+	return parts
 }
 
 // stepThrough returns the state after some operations, or false and the state in which the model refuses one.
