@@ -145,7 +145,7 @@ func TestALongRunIsKeptAsAFile(t *testing.T) {
 	})
 	lines := strings.Split(strings.TrimSpace(output), "\n")
 	path := lines[len(lines)-1]
-	playFile(t, path)
+	playFile(t, path, nil)
 	require.NoError(t, os.Remove(path))
 }
 
@@ -242,7 +242,7 @@ func TestAScriptMustExpectItsFaults(t *testing.T) {
 	} {
 		path := filepath.Join(t.TempDir(), "case.txt")
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
-		output, failed := suite.Rehearse(t, func(t testing.TB) { playFile(t, path) })
+		output, failed := suite.Rehearse(t, func(t testing.TB) { playFile(t, path, nil) })
 		require.Equal(t, failure != "", failed, "%s\n%s", text, output)
 		require.Contains(t, output, failure)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/challenge"
 	"glassraft/core/check"
 	"glassraft/core/clustertest"
 	"glassraft/core/find"
@@ -20,6 +21,7 @@ import (
 	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/glassraft/internal/findcmd"
 	"glassraft/tools/glassraft/internal/playcmd"
+	"glassraft/tools/glassraft/internal/scriptfile"
 	"glassraft/tools/suite"
 )
 
@@ -238,4 +240,29 @@ func TestPlayFolderInAChildProcess(t *testing.T) {
 		t.Skip("only playFolderOf runs this")
 	}
 	clustertest.PlayFolder(t, folder)
+}
+
+func TestPlayAndPlayFolderCompareAResultWithItsOriginal(t *testing.T) {
+	t.Parallel()
+	original, err := scriptfile.Content("elect-s1", nil)
+	require.NoError(t, err)
+	c, err := challenge.Parse(original)
+	require.NoError(t, err)
+	result := c.ResultOf("Kim", c.Solution)
+	altered := strings.Replace(result, "\nresult ", "\nallow crash 3\nresult ", 1)
+	for text, failure := range map[string]string{result: "", altered: "differs from the original"} {
+		path := writeFile(t, "case.txt", text)
+		output, failed := runCommand(t, "play", path)
+		require.Equal(t, failure != "", failed, output)
+		require.Contains(t, output, failure)
+
+		output, failed = playFolderOf(t, path)
+		require.True(t, failed, output)
+		require.Contains(t, output, "there is no original")
+
+		require.NoError(t, os.WriteFile(filepath.Join(filepath.Dir(path), "original.txt"), []byte(original), 0o600))
+		output, failed = playFolderOf(t, path)
+		require.Equal(t, failure != "", failed, output)
+		require.Contains(t, output, failure)
+	}
 }
