@@ -19,7 +19,8 @@ import (
 //     Every later leader needs the vote of one of them, so it knows the incarnation too, and confirms no other.
 //  3. Only the messages of confirmed incarnations reach raft. The exception is the election of the first leader.
 //
-// A stale leader can't be fooled either. Its successor was elected only by incarnations that it knows.
+// The rules also protect a deposed leader that hasn't noticed yet. It knows every incarnation that elected its successor.
+// So if one of those voters starts again, having forgotten the later term, the old leader doesn't count it.
 
 var errReusedID = errors.New("another process has run under this ID, and this one lacks its log: remove this member, and add a node with a new ID")
 
@@ -66,14 +67,14 @@ func decodeIncarnation(entry *raftpb.Message) (core.NodeID, incarnation) {
 	return core.NodeID(entry.GetFrom()), incarnation{number: entry.GetVote(), isConfirmed: !entry.GetReject()}
 }
 
-// incarnationIn returns the incarnation that a message's roster lists for a node, or zero.
-func incarnationIn(m *raftpb.Message, node core.NodeID) incarnation {
+// incarnationIn returns the incarnation that a message's roster lists for a node, and whether it lists one.
+func incarnationIn(m *raftpb.Message, node core.NodeID) (_ incarnation, isListed bool) {
 	for _, entry := range m.GetResponses() {
 		if id, i := decodeIncarnation(entry); id == node {
-			return i
+			return i, true
 		}
 	}
-	return incarnation{}
+	return incarnation{}, false
 }
 
 // isIDReused reports whether the node has heard of another incarnation with its ID.
@@ -93,7 +94,7 @@ func (l *loop) admitSender(m *raftpb.Message) bool {
 		l.roster.merge(decodeIncarnation(entry))
 	}
 	from := core.NodeID(m.GetFrom())
-	sender := incarnationIn(m, from)
+	sender, _ := incarnationIn(m, from)
 	if sender.number != l.roster.known[from].number {
 		l.warn(warning{slog.LevelWarn, "dropped a message from a node that started again without its log: remove it, and add a node with a new ID", from})
 		return false
@@ -109,12 +110,18 @@ func (l *loop) admitSender(m *raftpb.Message) bool {
 // first leader.
 func (l *loop) confirmIncarnations() {
 	isFirstLeader := !l.roster.hasConfirmed
-	knowsItIsConfirmed := func(m *raftpb.Message) bool { return incarnationIn(m, core.NodeID(m.GetFrom())).isConfirmed }
+	knowsItIsConfirmed := func(m *raftpb.Message) bool {
+		sender, _ := incarnationIn(m, core.NodeID(m.GetFrom()))
+		return sender.isConfirmed
+	}
 	for id, i := range l.roster.known {
 		if i.isConfirmed || !l.core.IsLeader() {
 			continue
 		}
-		listsIt := func(m *raftpb.Message) bool { return incarnationIn(m, id).number == i.number }
+		listsIt := func(m *raftpb.Message) bool {
+			listed, isListed := incarnationIn(m, id)
+			return isListed && listed.number == i.number
+		}
 		if l.majorityResponded(listsIt) && (isFirstLeader || l.majorityResponded(knowsItIsConfirmed)) {
 			l.roster.merge(id, incarnation{number: i.number, isConfirmed: true})
 		}

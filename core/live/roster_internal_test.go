@@ -293,3 +293,20 @@ func TestTheOnlyInitialMemberStopsWhenItsOldClusterReachesIt(t *testing.T) {
 		require.ErrorContains(t, first.Stop(), reusedAdvice)
 	})
 }
+
+// The number 0 stands for several incarnations, so it must not match a roster that lacks the node.
+func TestALeaderConfirmsNoIncarnationThatOnlyItKnows(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		l, _ := roles(t, cluster(t, sockets{w}, 1, 2, 3))
+		time.Sleep(time.Second)
+		w.drop(func(*raftpb.Message) bool { return true })
+		thaw := freeze(l)
+		l.roster.merge(9, incarnation{number: 1})
+		l.roster.merge(9, incarnation{number: 2})
+		thaw()
+		time.Sleep(50 * time.Millisecond)
+		require.True(t, l.IsLeader())
+		defer freeze(l)()
+		require.Equal(t, incarnation{}, l.roster.known[9])
+	})
+}
