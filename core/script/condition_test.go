@@ -54,5 +54,5 @@ func TestConditionDescribesItself(t *testing.T) {
 	require.True(t, c.AboutSafety())
 	require.False(t, c.AboutSteps())
 	require.True(t, parseCondition(t, "violated > 0").AboutSteps())
-	require.Equal(t, []string{"violated(Election Safety) < 0 is always false: nothing is less than 0"}, c.Fixed())
+	require.ErrorContains(t, c.CheckVaries(), "violated(Election Safety) < 0 is always false: nothing is less than 0")
 }

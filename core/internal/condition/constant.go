@@ -6,28 +6,21 @@ import (
 	"glassraft/core"
 )
 
-// Fixed returns a sentence for each comparison whose result is constant, with the reason:
-// "safe = safe can never fail: both sides are the same". S1.term >= 0 is not one of them: a comparison
-// with a missing value is false, so it fails if there is no S1.
-func (c Condition) Fixed() []string { return c.root.constantWarnings(false) }
+// CheckVaries returns an error if the condition has a comparison whose result is constant, and which therefore tests
+// nothing: "safe = safe can never fail: both sides are the same". S1.term >= 0 is not constant: a comparison with a
+// missing value is false, so it fails if there is no S1.
+func (c Condition) CheckVaries() error { return c.root.checkVaries(false) }
 
-func (e expression) constantWarnings(negated bool) []string {
+func (e expression) checkVaries(negated bool) error {
 	if e.connective == connectiveNone && e.comparison.left.subject != nil {
 		if truth, why := e.comparison.constancy(); truth != varies {
-			return []string{fmt.Sprintf("%v %s: %s", e.comparison, truth.describe(negated), why)}
+			return fmt.Errorf("%v %s: %s; correct or remove this comparison", e.comparison, truth.describe(negated), why)
 		}
 	}
-	var list []string
 	for _, part := range e.parts {
-		list = append(list, part.constantWarnings(negated || e.connective == connectiveNot)...)
-	}
-	return list
-}
-
-// CheckVaries returns an error if the condition has a constant comparison, which tests nothing.
-func (c Condition) CheckVaries() error {
-	if fixed := c.Fixed(); len(fixed) > 0 {
-		return fmt.Errorf("%s; correct or remove this comparison", fixed[0])
+		if err := part.checkVaries(negated || e.connective == connectiveNot); err != nil {
+			return err
+		}
 	}
 	return nil
 }

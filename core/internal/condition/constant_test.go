@@ -24,18 +24,18 @@ func TestConditionsThatCheckNothing(t *testing.T) {
 		t.Run(row.text, func(t *testing.T) {
 			t.Parallel()
 			c := parseCondition(t, row.text)
-			require.Equal(t, []string{c.String() + " " + row.claim + ": " + row.why}, c.Fixed())
+			require.EqualError(t, c.CheckVaries(), c.String()+" "+row.claim+": "+row.why+"; correct or remove this comparison")
 			require.Equal(t, row.claim != hold, c.Holds(quarrel()))
 			require.Equal(t, row.claim == fail, c.Holds(condition.Situation{}), "without any node")
 		})
 	}
-	require.Len(t, parseCondition(t, "S1.up and (leader.up = false or not term < 0)").Fixed(), 2)
-	require.Empty(t, condition.Condition{}.Fixed())
+	require.ErrorContains(t, parseCondition(t, "S1.up and (leader.up = false or not term < 0)").CheckVaries(), "leader.up")
+	require.NoError(t, condition.Condition{}.CheckVaries())
 	for _, text := range []string{
 		"every.up", "any.role = down", "S1.up", "every.panic = none", "every.log = every.log", "every.role = leader", "S1.commit > 0", "S1.commit <= 0",
 		"S1.match(S2) = S1.match(S3)", "up = 0", "leader = S1", "safe", "S1.role = down", "violated(Linearizability) = 0",
 	} {
-		require.Empty(t, parseCondition(t, text).Fixed(), text)
+		require.NoError(t, parseCondition(t, text).CheckVaries(), text)
 	}
 }
 
@@ -47,7 +47,7 @@ func TestConditionsThatCheckWhetherThereIsAValue(t *testing.T) {
 		"leader.up", "leader.role = leader", "leader.role != follower", "S9.term >= 0", "S9.term = S9.term", "S1.match(S2) >= 0", "every.commit >= 0",
 	} {
 		c := parseCondition(t, text)
-		require.Empty(t, c.Fixed(), text)
+		require.NoError(t, c.CheckVaries(), text)
 		require.False(t, c.Holds(condition.Situation{}), text)
 	}
 }
@@ -60,7 +60,7 @@ func TestFixedConditionsThatAreDenied(t *testing.T) {
 		"not violated >= 0":         "violated >= 0 is always true: nothing is less than 0",
 		"not (safe and time < 0ms)": "time < 0ms is always false: nothing is less than 0",
 	} {
-		require.Equal(t, []string{want}, parseCondition(t, text).Fixed(), text)
+		require.ErrorContains(t, parseCondition(t, text).CheckVaries(), want, text)
 	}
 }
 
@@ -83,7 +83,7 @@ func TestWarningsNeedTheSameSubjectOrTheNumberZero(t *testing.T) {
 		"violated <= violated": 1, "S1.term > S2.term": 0, "S1.match(S2) > S1.match(S3)": 0, "any.term > any.term": 0,
 		"any.value(x) = down": 0, "leader.term = 3": 0, "violated >= 1": 0, "S1.term < 1": 0,
 	} {
-		require.Len(t, parseCondition(t, text).Fixed(), warnings, text)
+		require.Equal(t, warnings > 0, parseCondition(t, text).CheckVaries() != nil, text)
 	}
 }
 
