@@ -6,6 +6,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/script"
 	"glassraft/wasm/app/link"
 )
 
@@ -21,7 +22,7 @@ const racingClock = `(() => {
 func TestALongScriptIsStoppedOrFinishedByACall(t *testing.T) {
 	lesson := func(duration string) (text, fragment string) {
 		text = "glassraft 1\nlog-level none\nadd-nodes 5 voters=(1,2,3,4,5)\nrun for " + duration + "\nsay Done.\n"
-		packed, err := link.WrapLesson(text)
+		packed, err := link.WrapLesson(script.MeaningsToday, text)
 		require.NoError(t, err)
 		return text, quoted(t, packed.At(1))
 	}
@@ -70,7 +71,7 @@ func (p *page) waitWithoutClock(condition string) {
 
 func TestABusyTabStillAnswersTheSpeakersNotes(t *testing.T) {
 	const notes = `open("", "glassraft-notes")`
-	long, err := link.WrapLesson("glassraft 1\nlog-level none\nadd-nodes 5 voters=(1,2,3,4,5)\nrun for 3600s\nsay Done.\n")
+	long, err := link.WrapLesson(script.MeaningsToday, "glassraft 1\nlog-level none\nadd-nodes 5 voters=(1,2,3,4,5)\nrun for 3600s\nsay Done.\n")
 	require.NoError(t, err)
 	p := lessonAt(t, "first-election.1", 1280, 720)
 	p.menu("notes")

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/challenge"
+	"glassraft/core/script"
 	"glassraft/tools/e2e"
 	"glassraft/tools/internal/player"
 	"glassraft/wasm/app/link"
@@ -249,7 +250,7 @@ func TestSlowEmbeddedPageObeysOnlyItsParent(t *testing.T) {
 	}, evaluate[[]string](p, `heard.map(({ id, error, step }) => id + " " + (error ?? step))`))
 
 	// The surrounding page learns nothing about a lesson that readers open in the frame themselves.
-	own, err := link.WrapLesson("glassraft 1\ntitle Secret\nadd-nodes 1 voters=(1)\nsay Secret.\nsay Secret too.\n")
+	own, err := link.WrapLesson(script.MeaningsToday, "glassraft 1\ntitle Secret\nadd-nodes 1 voters=(1)\nsay Secret.\nsay Secret too.\n")
 	require.NoError(t, err)
 	evaluate[any](p, `(heard.length = 0, frame.contentWindow.location.replace(frame.src.replace(/#.*/, "#`+own.At(1)+`")))`)
 	p.WaitUntil(t, `heard.some(({ event, steps }) => event === "step" && steps === 2)`)
@@ -286,7 +287,7 @@ func TestSlowPlayerReportsASolvedChallenge(t *testing.T) {
 
 func TestSlowALongLessonLeavesTheKeysToThePageAroundIt(t *testing.T) {
 	t.Parallel()
-	own, err := link.WrapLesson("glassraft 1\nlog-level none\nadd-nodes 5 voters=(1,2,3,4,5)\nrun for 3600s\nsay One.\n")
+	own, err := link.WrapLesson(script.MeaningsToday, "glassraft 1\nlog-level none\nadd-nodes 5 voters=(1,2,3,4,5)\nrun for 3600s\nsay One.\n")
 	require.NoError(t, err)
 	p := openHostPage(t, `<script type="module" src="glassraft-player/player.js"></script>
 		<glassraft-player link="#`+own.At(1)+`"></glassraft-player>`+eventRecorder)

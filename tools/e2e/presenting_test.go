@@ -8,6 +8,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/script"
 	"glassraft/wasm/app/link"
 )
 
@@ -68,7 +69,7 @@ func presentLesson(t *testing.T, step string) *page {
 func TestPresentedNarrationIsAsLargeAsFits(t *testing.T) {
 	t.Parallel()
 	long := strings.Repeat("\n  A node that hears from no leader for a while starts an election.", 7)
-	packed, err := link.WrapLesson("glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Short.\nsay Long." + long + "\ncampaign 1\nstabilize\nsay Short again.\n")
+	packed, err := link.WrapLesson(script.MeaningsToday, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Short.\nsay Long."+long+"\ncampaign 1\nstabilize\nsay Short again.\n")
 	require.NoError(t, err)
 	p := startPageAt(t, nil, "#"+packed.At(1), reducedMotion, viewport(1280, 720))
 	p.waitText("lesson-say", "Short.")

@@ -80,7 +80,7 @@ func TestOldLinksToChallengesCanBeSolvedAsBefore(t *testing.T) {
 func TestAnOldLinkToAChallengeWhoseSetupNeedsRelease16(t *testing.T) {
 	t.Parallel()
 	text := strings.Replace(frozen(t, meaningsSamples+"challenges/later-fault-repaired.txt"), "reach ", "expect S1.up\nreach ", 1)
-	packed, err := link.WrapLessonAs(script.MeaningsUnknown, text)
+	packed, err := link.WrapLesson(script.MeaningsUnknown, text)
 	require.NoError(t, err)
 	x := openFragment(t, packed.At(1))
 	pagetest.MakeMoves(t, x.Model, "crash 1")
@@ -120,7 +120,7 @@ func TestAStoredSolutionStaysOne(t *testing.T) {
 	t.Parallel()
 	text := frozen(t, meaningsSamples+"challenges/options-dropped.txt")
 	solved := pagetest.NewBrowser()
-	packed, err := link.WrapLessonAs(script.MeaningsUnknown, text)
+	packed, err := link.WrapLesson(script.MeaningsUnknown, text)
 	require.NoError(t, err)
 	x := solved.Open(t, "", packed.At(1), pagetest.WithoutMotion)
 	pagetest.MakeMoves(t, x.Model, "campaign 1", "deliver 1>2", "deliver 2>1")

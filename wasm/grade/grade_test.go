@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/challenge"
+	"glassraft/core/script"
 	"glassraft/tools/suite"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/grade"
@@ -267,7 +268,7 @@ func TestNamesStayText(t *testing.T) {
 
 func TestALinkToTheChallengeIsNoResult(t *testing.T) {
 	t.Parallel()
-	lesson, err := link.WrapLesson(homework(t))
+	lesson, err := link.WrapLesson(script.MeaningsToday, homework(t))
 	require.NoError(t, err)
 	quoted := "Your homework: https://example.org/#" + lesson.At(1) + "\n"
 	got := graded(t, "a", quoted, "b", quoted+linkTo(t, resultOf(homework(t), "B", best)))

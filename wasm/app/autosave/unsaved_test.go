@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/challenge"
+	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
@@ -205,7 +206,7 @@ func TestTheFileOfAChallengeHasItsMoves(t *testing.T) {
 
 func TestEverythingThatTheLastReleaseListedIsStillListed(t *testing.T) {
 	t.Parallel()
-	packed, err := link.WrapLesson(lessonText("Homework"))
+	packed, err := link.WrapLesson(script.MeaningsToday, lessonText("Homework"))
 	require.NoError(t, err)
 	attempt := &session.SavedAttempt{Name: "two-leaders", Text: pagetest.TwoLeaders(t)}
 	b, run := pagetest.NewBrowser(), pagetest.Leading(t).Autosave.Bytes()

@@ -19,6 +19,6 @@
 //	fragment, err := link.Wrap(script.SaveShort(run))
 //	saved, err := link.Unwrap(fragment)
 //
-//	lesson, err := link.WrapLesson(text)
-//	text, step, err := link.UnwrapLesson(lesson.At(3))
+//	lesson, err := link.WrapLesson(script.MeaningsToday, text)
+//	text, step, meanings, err := link.UnwrapLesson(lesson.At(3))
 package link

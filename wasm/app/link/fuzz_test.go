@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/script"
 	"glassraft/wasm/app/link"
 )
 
@@ -13,7 +14,7 @@ import (
 func FuzzUnwrap(f *testing.F) {
 	run, err := link.Wrap([]byte("a run, in the form of script.SaveShort"))
 	require.NoError(f, err)
-	lesson, err := link.WrapLesson("glassraft 1\ntitle Who leads?\nadd-nodes 1 voters=(1)\nsay S1 waits.\n")
+	lesson, err := link.WrapLesson(script.MeaningsToday, "glassraft 1\ntitle Who leads?\nadd-nodes 1 voters=(1)\nsay S1 waits.\n")
 	require.NoError(f, err)
 	result, err := link.WrapResult("glassraft 1\nchallenge Elect S1.\nresult\n  campaign 1\n")
 	require.NoError(f, err)
@@ -43,14 +44,14 @@ func FuzzUnwrap(f *testing.F) {
 			require.NoError(t, err)
 			require.Equal(t, text, back)
 		}
-		text, step, err := link.UnwrapLesson(fragment)
+		text, step, _, err := link.UnwrapLesson(fragment)
 		if err != nil {
 			require.ErrorIs(t, err, link.ErrBroken)
 			return
 		}
 		require.Positive(t, step)
-		if again, err := link.WrapLesson(text); err == nil {
-			back, at, err := link.UnwrapLesson(again.At(step))
+		if again, err := link.WrapLesson(script.MeaningsToday, text); err == nil {
+			back, at, _, err := link.UnwrapLesson(again.At(step))
 			require.NoError(t, err)
 			require.Equal(t, text, back)
 			require.Equal(t, step, at)

@@ -19,11 +19,9 @@ var ErrLessonTooLong = say.Error("the lesson is too long for a link; it can be s
 // Lesson is the packed text of a lesson, for links to all its steps. The zero value holds no lesson.
 type Lesson struct{ packed string }
 
-// WrapLesson packs the text of a lesson. It returns ErrLessonTooLong if the text is too long.
-func WrapLesson(text string) (Lesson, error) { return WrapLessonAs(script.MeaningsToday, text) }
-
-// WrapLessonAs is like WrapLesson, for a lesson with the given meanings. The link records them, unless they are unknown.
-func WrapLessonAs(m script.Meanings, text string) (Lesson, error) {
+// WrapLesson packs the text of a lesson, and records its meanings unless they are unknown. It returns ErrLessonTooLong
+// if the text is too long.
+func WrapLesson(m script.Meanings, text string) (Lesson, error) {
 	packed, err := packScript(script.Mark(m)+text, ErrLessonTooLong)
 	return Lesson{packed}, err
 }
@@ -39,16 +37,9 @@ func (l Lesson) At(step int) string {
 // IsLesson reports whether a fragment starts like a link with the text of a lesson.
 func IsLesson(fragment string) bool { return hasPrefix(fragment, lessonPrefix, lessonVersion) }
 
-// UnwrapLesson returns the text of the lesson in a fragment, and the link's step. It returns
-// ErrBroken if the link cannot be opened.
-func UnwrapLesson(fragment string) (text string, step int, err error) {
-	text, step, _, err = UnwrapMarkedLesson(fragment)
-	return text, step, err
-}
-
-// UnwrapMarkedLesson is like UnwrapLesson, and also returns the lesson's meanings. They are unknown if the link is from
-// release 1.7 or earlier.
-func UnwrapMarkedLesson(fragment string) (text string, step int, m script.Meanings, err error) {
+// UnwrapLesson returns the text of the lesson in a fragment, the link's step, and the lesson's meanings. These are
+// unknown if the link is from release 1.7 or earlier. It returns ErrBroken if the link cannot be opened.
+func UnwrapLesson(fragment string) (text string, step int, m script.Meanings, err error) {
 	rest, err := cutPrefix(fragment, lessonPrefix, lessonVersion)
 	if err != nil {
 		return "", 0, m, err

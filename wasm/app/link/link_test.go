@@ -56,14 +56,14 @@ func TestLinksHaveExactLimits(t *testing.T) {
 	require.ErrorIs(t, err, link.ErrRunTooLong)
 
 	longest := strings.Repeat("a", 64<<10-len("meanings 1.8\n"))
-	packed, err := link.WrapLesson(longest)
+	packed, err := link.WrapLesson(script.MeaningsToday, longest)
 	require.NoError(t, err)
-	text, _, err := link.UnwrapLesson(packed.At(1))
+	text, _, _, err := link.UnwrapLesson(packed.At(1))
 	require.NoError(t, err)
 	require.Equal(t, longest, text)
-	_, err = link.WrapLesson(longest + "a")
+	_, err = link.WrapLesson(script.MeaningsToday, longest+"a")
 	require.ErrorIs(t, err, link.ErrLessonTooLong)
-	_, _, err = link.UnwrapLesson(packed.At(1) + strings.Repeat(" ", 100_000))
+	_, _, _, err = link.UnwrapLesson(packed.At(1) + strings.Repeat(" ", 100_000))
 	require.ErrorContains(t, err, "the limit is 100000")
 }
 
@@ -71,15 +71,15 @@ func TestALessonsLinkRecordsItsMeanings(t *testing.T) {
 	t.Parallel()
 	const text = "glassraft 1\nsay Hello.\n"
 	for _, m := range []script.Meanings{script.MeaningsUnknown, script.Meanings16, script.MeaningsToday} {
-		packed, err := link.WrapLessonAs(m, text)
+		packed, err := link.WrapLesson(m, text)
 		require.NoError(t, err)
-		back, _, mark, err := link.UnwrapMarkedLesson(packed.At(1))
+		back, _, mark, err := link.UnwrapLesson(packed.At(1))
 		require.NoError(t, err)
 		require.Equal(t, text, back)
 		require.Equal(t, m, mark)
 	}
-	later, err := link.WrapLessonAs(script.MeaningsUnknown, "meanings 9.9\n"+text)
+	later, err := link.WrapLesson(script.MeaningsUnknown, "meanings 9.9\n"+text)
 	require.NoError(t, err)
-	_, _, err = link.UnwrapLesson(later.At(1))
+	_, _, _, err = link.UnwrapLesson(later.At(1))
 	require.ErrorContains(t, err, "another version of Glassraft")
 }

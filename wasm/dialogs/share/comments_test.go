@@ -80,7 +80,7 @@ func TestShareAsksAboutTextThatLooksLikeAComment(t *testing.T) {
 			press(t, x, "share-anyway")
 			require.Empty(t, quotes(x))
 			_, fragment, _ := strings.Cut(x.Dialogs.Current.Values[x.Share.Links()[0]], "#")
-			shared, _, err := link.UnwrapLesson(fragment)
+			shared, _, _, err := link.UnwrapLesson(fragment)
 			require.NoError(t, err)
 			require.Contains(t, shared, "The node is back. # remind them of the exam")
 			require.Contains(t, shared, "#tell the joke")

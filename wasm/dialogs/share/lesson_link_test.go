@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/script"
 	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -23,7 +24,7 @@ import (
 // lessonLink returns a link with a text, which need not be a lesson.
 func lessonLink(t *testing.T, text string, step int) string {
 	t.Helper()
-	l, err := link.WrapLesson(text)
+	l, err := link.WrapLesson(script.MeaningsToday, text)
 	require.NoError(t, err)
 	return l.At(step)
 }
@@ -69,7 +70,7 @@ func TestEveryLinkToALessonOmitsItsComments(t *testing.T) {
 	for _, address := range []string{values[share.ValueLesson], values[share.ValueStart], values[share.ValueEmbed], code, "#" + x.Fragment} {
 		_, fragment, _ := strings.Cut(address, "#")
 		fragment, _, _ = strings.Cut(fragment, `"`)
-		text, _, err := link.UnwrapLesson(fragment)
+		text, _, _, err := link.UnwrapLesson(fragment)
 		require.NoError(t, err)
 		require.NotContains(t, text, "private")
 
@@ -91,7 +92,7 @@ func TestTheAuthorKeepsTheSpeakersNotes(t *testing.T) {
 		x = x.Reload().Reload()
 		require.Contains(t, x.Lessons.Notes(nil).Notes, "private 2\nprivate 7\nprivate 8", name)
 		require.NotContains(t, x.Lessons.Notes(nil).Now, "private", name)
-		text, _, err := link.UnwrapLesson(x.Fragment)
+		text, _, _, err := link.UnwrapLesson(x.Fragment)
 		require.NoError(t, err)
 		require.NotContains(t, text, "private", name)
 
@@ -235,7 +236,7 @@ func TestLessonTooLongForALinkIsAFile(t *testing.T) {
 		random = random*1_664_525 + 1_013_904_223
 		fmt.Fprintf(&b, "  %x%x\n", random, random*2_654_435_761)
 	}
-	_, err := link.WrapLesson(b.String())
+	_, err := link.WrapLesson(script.MeaningsToday, b.String())
 	require.ErrorIs(t, err, link.ErrLessonTooLong)
 	x := pagetest.Written(t, b.String())
 	x.Act(action.Share)

@@ -167,7 +167,7 @@ func (m *Model) Link() string {
 		fragment, _ := link.WrapResult(s.source.Text)
 		return fragment
 	}
-	packed, _ := link.WrapLessonAs(s.Challenge.Meanings(), m.SharedText())
+	packed, _ := link.WrapLesson(s.Challenge.Meanings(), m.SharedText())
 	return packed.At(1)
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/link"
@@ -14,7 +15,7 @@ import (
 
 func TestAReloadKeepsTheAnswers(t *testing.T) {
 	t.Parallel()
-	own, err := link.WrapLesson(lessonWithMoves)
+	own, err := link.WrapLesson(script.MeaningsToday, lessonWithMoves)
 	require.NoError(t, err)
 	for _, fragment := range []string{own.At(2), "lesson.a.2"} {
 		for _, choice := range []string{"0", "1"} {
