@@ -58,12 +58,15 @@ func buildAs(m script.Meanings, f *script.File, watch func(*history.History) err
 	return build(f, watch)
 }
 
+// IsSolution reports whether the results of Replay or ReplayBest mean that all moves were possible and solve the challenge.
+func IsSolution(a *Attempt, err error) bool { return a != nil && err == nil && a.Verdict() == Solved }
+
 // ReplayBest calls Replay for versions of one challenge that have different meanings. It returns the first solution or,
 // if there is none, the first attempt with the most moves.
 func ReplayBest(versions []*Challenge, moves []string) (best *Attempt, bestErr error) {
 	for _, c := range versions {
 		a, err := c.Replay(moves)
-		if err == nil && a.Verdict() == Solved {
+		if IsSolution(a, err) {
 			return a, nil
 		}
 		if best == nil || a != nil && a.Count > best.Count {

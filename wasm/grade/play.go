@@ -91,7 +91,7 @@ func (k *knownChallenge) play(moves []string, own, today []*challenge.Challenge)
 	a, err := challenge.ReplayBest(own, moves)
 	o := k.outcomeOf(moves, a, err)
 	if o.Solved && a.Challenge.Meanings() != script.MeaningsToday {
-		if now, err := challenge.ReplayBest(today, moves); now == nil || err != nil || now.Verdict() != challenge.Solved {
+		if !challenge.IsSolution(challenge.ReplayBest(today, moves)) {
 			o.Note = say.Fill("These moves solve it in release {number} of Glassraft, but not in this one.", a.Challenge.Meanings().String())
 		}
 	}

@@ -121,7 +121,7 @@ func (m *Model) findOwn() {
 	}
 	for _, text := range append([]string{m.editor.Text}, m.challenges.OwnTexts()...) {
 		f, err := script.Parse(text)
-		if err != nil || !challenge.Is(f) || slices.ContainsFunc(f.Commands, isResult) {
+		if err != nil || !challenge.Is(f) || f.Result() != nil {
 			continue
 		}
 		d := challenge.DefinitionOf(f)
@@ -135,11 +135,6 @@ func (m *Model) findOwn() {
 			return
 		}
 	}
-}
-
-func isResult(c script.Command) bool {
-	moves, is := c.Action.(script.Moves)
-	return is && moves.Verb == "result"
 }
 
 func (m *Model) openResult(index int) error {
