@@ -82,11 +82,8 @@ func (w World) seekKnownFault(seed uint64, c *core.Cluster, next generator) gene
 	}
 }
 
-// firstKnownFault returns the first known fault that has made the run fail, or "".
-func (r *Run) firstKnownFault() knownfault.Fault { return r.knownFaults.FirstFault() }
-
-// knownFault returns the known fault that explains the run's failure, or "". Unlike firstKnownFault, it doesn't blame a
-// fault if the latest event also caused a failure that no known fault explains. It also covers a run that the recovery
+// knownFault returns the known fault that explains the run's failure, or "". Unlike Tracker.FirstFault, it doesn't blame
+// a fault if the latest event also caused a failure that no known fault explains. It also covers a run that the recovery
 // check has found to be stuck.
 func (r *Run) knownFault() knownfault.Fault {
 	return cmp.Or(r.knownFaults.Cause(r.latest()), knownfault.Fault(r.stuck().Fault))
