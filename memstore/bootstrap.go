@@ -35,13 +35,13 @@ func membersOf(c *raftpb.ConfState) []uint64 {
 // checkAdditions returns ErrFixedMembers if an entry adds a node that would miss the initial members. That can't happen
 // once the first entry is purged, because the node then gets a snapshot.
 func (s *Store) checkAdditions(entries []*raftpb.Entry) error {
-	if s.unrecorded == nil || s.purged.Index > 0 {
+	if s.initialMembers == nil || s.purged.Index > 0 {
 		return nil
 	}
 	for _, e := range entries {
 		for _, c := range changesIn(e) {
 			adds := c.GetType() == raftpb.ConfChangeAddNode || c.GetType() == raftpb.ConfChangeAddLearnerNode
-			if id := c.GetNodeId(); adds && id != 0 && !slices.Contains(membersOf(s.unrecorded), id) {
+			if id := c.GetNodeId(); adds && id != 0 && !slices.Contains(membersOf(s.initialMembers), id) {
 				return fmt.Errorf("memstore: entry %d adds %v: %w", e.GetIndex(), NodeID(id), ErrFixedMembers)
 			}
 		}

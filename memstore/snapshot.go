@@ -94,7 +94,7 @@ func (s *Store) ApplySnapshot(snapshot *raftpb.Snapshot) error {
 	}
 	s.snapshot = snapshot
 	if metadata.GetIndex() == 0 {
-		s.unrecorded = metadata.GetConfState()
+		s.initialMembers = metadata.GetConfState()
 	}
 	s.entries = pagedLog{}
 	s.lineage = new(Lineage)

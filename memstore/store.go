@@ -41,9 +41,9 @@ type Store struct {
 	// snapshot and its metadata are never nil. Its index is 0 until there is a
 	// snapshot. The message is never modified in place.
 	snapshot *raftpb.Snapshot
-	// unrecorded is the initial configuration if a node that joins wouldn't learn it from
+	// initialMembers is the initial configuration if a node that joins wouldn't learn it from
 	// the log, and nil otherwise. The message is never modified in place.
-	unrecorded *raftpb.ConfState
+	initialMembers *raftpb.ConfState
 
 	// purged is the last purged entry, or zero.
 	purged LogID
@@ -82,7 +82,7 @@ var _ raft.Storage = (*Store)(nil)
 func New(confState *raftpb.ConfState) *Store {
 	s := NewPreconfigured(confState)
 	if len(membersOf(confState)) > 0 {
-		s.unrecorded = proto.CloneOf(confState)
+		s.initialMembers = proto.CloneOf(confState)
 	}
 	return s
 }
@@ -103,7 +103,7 @@ func (s *Store) Clone() *Store {
 	clone := &Store{
 		hardState:      s.hardState,
 		snapshot:       s.snapshot,
-		unrecorded:     s.unrecorded,
+		initialMembers: s.initialMembers,
 		purged:         s.purged,
 		entries:        s.entries.clone(),
 		lineage:        s.lineage,

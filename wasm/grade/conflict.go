@@ -121,6 +121,6 @@ func describePartialMatch(whole string) doubt {
 
 func describeUnlistedID(name, id string) doubt {
 	d := newWeakMatch("It was matched only by the name “{name}”: the class list doesn't have {id}.", quoted(name), quoted(id))
-	d.rest = say.Fill("The class list doesn't have {id}.", quoted(id))
+	d.textAfterFirst = say.Fill("The class list doesn't have {id}.", quoted(id))
 	return d
 }

@@ -11,8 +11,8 @@ type doubt struct {
 	reason say.Text // the template of text, which is the same for all doubts of one kind
 	text   string
 
-	isWeakMatch bool   // text says that the match rests on a single weak clue
-	rest        string // for a weak match: what else text says, or ""
+	isWeakMatch    bool   // text says that the match rests on a single weak clue
+	textAfterFirst string // replaces text if an earlier doubt has already called the match weak; may be ""
 }
 
 var noDoubt doubt
@@ -43,8 +43,8 @@ func textsOf(doubts []doubt) (texts []string) {
 		switch {
 		case !d.isWeakMatch || i == first:
 			texts = append(texts, d.text)
-		case d.rest != "":
-			texts = append(texts, d.rest)
+		case d.textAfterFirst != "":
+			texts = append(texts, d.textAfterFirst)
 		}
 	}
 	return texts
