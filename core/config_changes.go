@@ -13,7 +13,8 @@ type OptionChanges struct {
 	values      Options
 }
 
-// ChangesFrom returns changes that turn both the options from and those of BaseConfig into o.
+// ChangesFrom returns the options of o that differ from those in from, or from the defaults in BaseConfig. Applying the
+// changes to either of these therefore gives o.
 func (o Options) ChangesFrom(from Options) OptionChanges {
 	changes, base := OptionChanges{values: o}, BaseConfig().Options
 	old, usual := from.settings(), base.settings()

@@ -24,6 +24,7 @@ func OrPanic(c script.Condition) (extended script.Condition, seeksAnyViolation b
 		return c, false
 	}
 	for _, p := range check.Properties() {
+		// A condition may leave out wrong answers, as "not safe and violated(Linearizability) = 0" does.
 		if p != check.Linearizability && !holdsAfter([]check.Violation{{Property: p}}) {
 			return c, false
 		}

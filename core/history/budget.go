@@ -80,7 +80,8 @@ func withMemoryHint(why say.Text) say.Text {
 	return why + " (GOMEMLIMIT=off lifts this limit)"
 }
 
-// watchesHeap reports whether the history is large enough to have a share in a full heap.
+// watchesHeap reports whether the history is large enough to check the heap. All histories in a process share the heap,
+// and a small one can't be the reason why it is full.
 func (h *History) watchesHeap() bool {
 	return h.Size() >= heapCheckFrom || h.Len() >= heapCheckFromEvents
 }

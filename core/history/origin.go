@@ -29,8 +29,8 @@ func (a Actor) Prepares() bool { return a == FirstLeader || a == GivenLogs }
 // Origin records how an event came about. It isn't part of the event, so it affects no trace or fingerprint.
 type Origin struct {
 	Actor Actor
-	// Schedule has the settings of the hostility command that was in force, whether or not they caused the event.
-	// History.Origin returns calm weather as the zero Weather, and no weather with Spares.
+	// Schedule holds the scheduler's settings at the time of the event, whether or not the scheduler caused it. The
+	// history doesn't keep Weather.Spares or EndlessBacklogs, and stores calm weather as the zero Weather.
 	Schedule schedule.Options
 }
 

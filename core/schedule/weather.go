@@ -265,8 +265,8 @@ func (w Weather) reconcile(c *core.Cluster, t core.Time) core.Event {
 	return nil
 }
 
-// reconcilePartition returns an event that helps to cut exactly the user's links and those between the two sides, or nil
-// if exactly those are cut already.
+// reconcilePartition returns the next event that brings the network closer to its target, or nil if it is there. In the
+// target, a link is cut only if it connects the two sides or if the user has cut it.
 func reconcilePartition(c *core.Cluster, side func(core.NodeID) bool, spared *UserFaults) core.Event {
 	var differing core.LinkID // the last link that must change
 	anyCut := false

@@ -2,8 +2,9 @@ package script
 
 import "glassraft/core"
 
-// This file converts between the add-nodes command and its event. The command's options add to the cluster's. The
-// event's replace them, and so do those in its text, which saved runs contain.
+// This file converts between the add-nodes command and its event, which treat node options differently. The command
+// lists only changes, and takes all other options from the cluster. An event with options has a complete set, and
+// ignores the cluster's. The same is true of the event's text in a saved run, although it looks like the command.
 
 func parseAddNodes(a *args) Action {
 	e := core.AddNodes{

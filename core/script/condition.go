@@ -34,9 +34,9 @@ import "glassraft/core/internal/condition"
 // S1.applied = 3" is true. In contrast, none is an ordinary value, such as the vote of a node that has not voted, or
 // the value of a key that is not set.
 //
-// Some comparisons can't be checked: recovers if Raft doesn't promise a recovery, violated(P) if the run doesn't check
-// the property P, and value(KEY) if the state machine can't supply it. If the result of a condition depends on such a
-// comparison, neither the condition nor its negation holds.
+// Some comparisons can't be checked: recovery if it can't be simulated, recovers also if Raft doesn't promise a
+// recovery, violated(P) if the run doesn't check the property P, and value(KEY) if the state machine can't supply it. If
+// the result of a condition depends on such a comparison, neither the condition nor its negation holds.
 //
 // A Condition has a String method, whose result ParseCondition parses back. It also implements encoding.TextMarshaler and
 // encoding.TextUnmarshaler, so it can be saved, for example with encoding/json.

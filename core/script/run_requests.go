@@ -12,8 +12,8 @@ import (
 )
 
 // A request that the state machine rejects is usually a mistake, after which the script tests less than its author
-// thinks. A script shows that it is none by stating the response: in an expected output, or with a condition that holds
-// only because of it. This file has that rule.
+// thinks. If the rejection is intended, the script must state the response: in an expected output, or with a condition
+// that holds only because of it. This file tracks which rejections the script has stated.
 
 // requestLog holds what a runner knows about rejected requests.
 type requestLog struct {

@@ -45,7 +45,7 @@ func (r *Runner) yieldWeatherTo(e core.Event) error {
 	if !w.Undoes(e) || r.actor == history.Faults || r.hasOldWeather() {
 		return nil
 	}
-	// A command that is the weather's next event, too, stands in for it.
+	// If the weather would do the same event next, the command does it instead, so that it doesn't happen twice.
 	isScheduled := func() bool { next := w.Next(c); return next != nil && next.String() == e.String() }
 	if c.Now() >= w.Until {
 		// A run command may have stopped just before the repairs, which come first.
