@@ -133,11 +133,14 @@ func TestLookUpsNeverChangeProgress(t *testing.T) {
 
 			lesson := anyLesson()
 			r.do(action.OpenLesson, lesson)
+			opened, _ := r.Course.ProgressIn(lesson)
+			furthest := max(opened.Step, r.place().step)
 			for range random.IntN(10) {
 				r.read(random)
+				furthest = max(furthest, r.place().step)
 			}
 			reached, _ := r.Course.ProgressIn(lesson)
-			require.Equal(t, place{r.Course.Latest, reached.Step}, r.place(), "seed %d: a lesson that is taken counts", seed)
+			require.Equal(t, place{lesson, furthest}, place{r.Course.Latest, reached.Step}, "seed %d: a lesson that is taken counts", seed)
 		}
 	}
 }

@@ -63,7 +63,7 @@ func TestLessonGoesOnWhereItWasLeft(t *testing.T) {
 	require.Equal(t, 1, m.Lessons.Player().Slide().Step)
 	r, _ = m.Course.ProgressIn(first)
 	require.True(t, r.Done, "a finished lesson stays finished")
-	require.Equal(t, 1, r.Step)
+	require.Equal(t, r.Steps, r.Step, "opening it lowers no step")
 }
 
 func TestWhatCannotBeReadOfTheProgressIsLeftOut(t *testing.T) {

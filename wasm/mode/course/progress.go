@@ -13,7 +13,7 @@ import (
 
 // Progress is a reader's progress in a lesson.
 type Progress struct {
-	Step  int  // the last visited step, from 1
+	Step  int  // the furthest step, from 1; in a quiz, that of the current attempt
 	Steps int  // the number of steps
 	Done  bool // the reader has finished it: they have reached its end, and no question is open
 }
@@ -66,7 +66,7 @@ func (m *Model) ReplaceProgress(text string) {
 	m.DecodeProgress(text)
 }
 
-// DecodeProgress reads the text of EncodeProgress, and ignores what it cannot read.
+// DecodeProgress reads the text of EncodeProgress, and ignores what it cannot read. It lowers no step.
 func (m *Model) DecodeProgress(text string) {
 	for _, word := range strings.Fields(text) {
 		name, rest, _ := strings.Cut(word, ":")
@@ -75,6 +75,9 @@ func (m *Model) DecodeProgress(text string) {
 		step, err1 := strconv.Atoi(first)
 		steps, err2 := strconv.Atoi(second)
 		if name != "" && err1 == nil && err2 == nil && step >= 1 && step <= steps {
+			if was := m.progress[name]; was.Steps == steps {
+				step = max(step, was.Step)
+			}
 			m.RecordProgress(name, Progress{Step: step, Steps: steps, Done: done})
 		}
 	}

@@ -11,7 +11,7 @@ func (s *Mode) takenLesson() string {
 	return s.player.Lesson
 }
 
-// RecordProgress records how far the reader is in the lesson that they are taking. Merely opening a link to a step
+// RecordProgress records the furthest step of the lesson that the reader is taking. Merely opening a link to a step
 // doesn't count as progress. readStored returns the progress in the browser's storage, which all tabs share.
 func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	p, mode := m.Player(), m.Mode()
@@ -20,11 +20,6 @@ func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	}
 	step, last := max(p.Step(), 1), mode.lastStep
 	mode.lastStep = step
-	// A link has opened this step, so the reader isn't starting again.
-	isResumed := step > 1 && m.IsAtLinkedStep()
-	if last == 0 && !isResumed {
-		mode.lastStoredStep = readStored(p.Lesson).Step
-	}
 	hasMoved := last != 0 && last != step && !m.IsAtLinkedStep()
 	m.skipRevealedQuestions(hasMoved)
 	if p.LeftScript() || m.IsAtLinkedStep() {
@@ -32,7 +27,11 @@ func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	}
 	mode.linkedStep = 0
 	if step != last {
-		m.recordStep(step, step > last, readStored(p.Lesson))
+		stored := readStored(p.Lesson)
+		if last == p.Steps() && m.IsQuiz() && m.IsAsking() && !m.HasFinalVerdict(step) {
+			stored.Step = step // The reader has left the result for an open question, so the attempt goes on.
+		}
+		m.recordStep(step, stored)
 		m.course.RecordVisit(p.Lesson)
 	}
 	if p.Cursor() == p.Len() {
@@ -40,15 +39,11 @@ func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	}
 }
 
-// recordStep records the step that the reader has gone to. When the reader moves forward, it doesn't overwrite a later
-// step that another tab has stored since this tab's last write.
-func (m *Model) recordStep(step int, isForward bool, stored course.Progress) {
-	p, mode := m.Player(), m.Mode()
-	isOtherTabAhead := stored.Step != mode.lastStoredStep && stored.Step > step && stored.Steps == p.Steps()
-	if isForward && isOtherTabAhead {
-		step = stored.Step
-	} else {
-		mode.lastStoredStep = step
+// recordStep records a step, unless the reader has been further, in this tab or another.
+func (m *Model) recordStep(step int, stored course.Progress) {
+	p := m.Player()
+	if stored.Steps != p.Steps() { // The lesson has changed, so the stored number may be that of another step.
+		stored.Step = m.course.ResumeStep(p.Lesson, p.Steps())
 	}
-	m.course.RecordProgress(p.Lesson, course.Progress{Step: step, Steps: p.Steps()})
+	m.course.RecordProgress(p.Lesson, course.Progress{Step: max(step, stored.Step), Steps: p.Steps()})
 }

@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/internal/pagetest"
 )
 
-func TestAnOldTabLowersTheStoredPlaceOnlyByGoingBack(t *testing.T) {
+func TestAnOldTabNeverLowersTheStoredStep(t *testing.T) {
 	t.Parallel()
 	b := pagetest.NewBrowser()
 	open := func() *pagetest.Tab { return b.Open(t, "", "lesson.first-election", pagetest.WithoutMotion) }
@@ -28,10 +28,12 @@ func TestAnOldTabLowersTheStoredPlaceOnlyByGoingBack(t *testing.T) {
 	old.Act(action.LessonGoTo, "4")
 	require.Equal(t, 8, place(), "after a reload")
 	old.Act(action.LessonBack)
-	require.Equal(t, 3, place())
+	require.Equal(t, 8, place(), "after going back")
 	old.Act(action.LessonGoTo, "9")
 	require.Equal(t, 9, place())
 
-	open().Act(action.LessonGoTo, "2")
-	require.Equal(t, 2, place(), "a reader who opens the lesson at its start begins again")
+	third := open()
+	require.Equal(t, 9, place(), "after opening the plain link")
+	third.Act(action.LessonGoTo, "2")
+	require.Equal(t, 9, place())
 }

@@ -55,6 +55,7 @@ func (m *Model) goBackTo(cursor int) error {
 func (m *Model) retakeQuiz() error {
 	quiz := m.Player().Lesson
 	m.course.StartAttempt(quiz)
+	m.course.RecordProgress(quiz, course.Progress{Step: 1, Steps: m.Player().Steps()})
 	err := m.OpenAt(course.Place{Name: quiz, Link: true})
 	m.Mode().focusAt = m.Player().Cursor()
 	return err
