@@ -73,6 +73,30 @@ func TestAnEditorTakesTheEditsOfAnotherTab(t *testing.T) {
 	require.Len(t, evaluate[[]string](p, storedDrafts), 1)
 }
 
+func TestOnlyAnEditOfAnOutdatedFieldSplitsADraft(t *testing.T) {
+	t.Parallel()
+	field := query(testID("script-input"))
+	p := openPage(t)
+	newScriptInput(p)
+	p.keys("# one")
+	q := p.openSibling(reducedMotion)
+	q.WaitUntil(t, storedDrafts+`[0]?.endsWith("# one")`)
+	q.menu("script-resume")
+	q.focus(testID("script-input"))
+	q.keys(" twoo")
+	p.WaitUntil(t, field+`.value.endsWith("# one twoo")`)
+	p.keys("\b")
+	q.WaitUntil(t, field+`.value.endsWith("# one two")`)
+	q.WaitUntil(t, storedDrafts+".length === 1")
+
+	// The other tab's text arrives between the two events of an edit.
+	shown := evaluate[string](p, field+`.dispatchEvent(new InputEvent("beforeinput", { inputType: "insertText", bubbles: true })), `+field+".value")
+	q.keys("!")
+	p.WaitUntil(t, field+`.value.endsWith("!")`)
+	evaluate[bool](p, field+".value = "+quoted(t, shown+"?")+", "+field+`.dispatchEvent(new InputEvent("input", { bubbles: true }))`)
+	require.ElementsMatch(t, []string{shown + "!", shown + "?"}, evaluate[[]string](p, storedDrafts))
+}
+
 // startLongPreview types into the editor, and waits until the preview shows its progress dialog. It returns the text.
 func startLongPreview(p *page) string {
 	const text = "glassraft 1\nlog-level none\nadd-nodes 5 voters=(1,2,3,4,5)\nrun for 3600s\nsay A"

@@ -22,13 +22,16 @@ func (m *Model) openFile(name string, content []byte) error {
 	return m.Navigation.OpenFile(name, content)
 }
 
-// presentDraft presents the user's latest text if loadEdits finds it. If another draft may be a later version of what is
-// presented, a notice says so.
+// presentDraft presents the user's latest text if loadEdits finds it. If a draft has changes that the presented text
+// lacks, a notice says so.
 func (m *Model) presentDraft() error {
 	if err := m.loadEdits(); err != nil {
 		return err
 	}
-	if d := m.Share.OmittedDraft(); d.ID != "" {
+	switch d := m.Share.OmittedDraft(); {
+	case d.IsConflict:
+		m.Notices.Show("You have another version of this text, with different changes.", notice.NewButton("Open the other version", action.OpenDraft, d.ID))
+	case d.ID != "":
 		m.Notices.Show("What you are presenting differs from your latest draft.", notice.NewButton("Back to your text", action.OpenDraft, d.ID))
 	}
 	return nil
@@ -37,10 +40,9 @@ func (m *Model) presentDraft() error {
 // loadEdits loads the editor's text if the editor is on screen, or if the text is a revision of the open lesson.
 func (m *Model) loadEdits() error {
 	p, e := m.Lessons.Player(), &m.Editor
-	hasEdits := p.HasLesson() && p.IsFromEditor && e.HasHiddenDraft() && e.Text != p.Text()
 	switch {
 	case e.Open && (m.Panels.Tab == panels.TabScript || p.HasLesson() && e.Changed):
-	case hasEdits && (editor.IsRevision(p.Text(), e.Text) || e.LaterVersion(p.Text()).Text == e.Text):
+	case p.HasLesson() && p.IsFromEditor && e.HasHiddenRevision(p.Text(), m.Autosave.Lineage):
 		e.Resume(e.Text)
 	default:
 		return nil

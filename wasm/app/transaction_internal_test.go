@@ -182,7 +182,7 @@ func someMessage(m *Model) *rapid.Generator[Msg] {
 		case 2:
 			return Scrub{rapid.IntRange(-1, m.Session.Total()+1).Draw(t, "index")}
 		case 3:
-			return EditorInput{"glassraft 1\n" + rapid.SampledFrom([]string{"", "cam", "nonsense 1"}).Draw(t, "line"), 15}
+			return EditorInput{Text: "glassraft 1\n" + rapid.SampledFrom([]string{"", "cam", "nonsense 1"}).Draw(t, "line"), Caret: 15}
 		}
 		return Act{rapid.SampledFrom(m.Dispatcher.All()).Draw(t, "action").ID, rapid.SampledFrom([]string{"", "1", "2", "9", "x"}).Draw(t, "argument")}
 	})

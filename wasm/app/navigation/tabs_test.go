@@ -3,6 +3,7 @@ package navigation_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,7 +15,6 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
-	"glassraft/wasm/mode/lesson/editor"
 	"glassraft/wasm/scene"
 	"glassraft/web"
 )
@@ -81,6 +81,18 @@ func TestARefusedStepIsStoredLaterBesideThoseOfOtherTabs(t *testing.T) {
 	require.Contains(t, r.Browser.Settings, "a:3/6 b:5/6")
 }
 
+func TestARefusedStepDoesNotLowerThatOfAnotherTab(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.do(action.OpenLesson, "a")
+	r.Browser.Room = 1
+	r.do(action.LessonGoTo, "3")
+	r.Browser.Room = 0
+	r.inNewTab("lesson.a").do(action.LessonGoTo, "5")
+	r.Close()
+	require.Contains(t, r.Browser.Settings, "a:5/6")
+}
+
 func TestAChallengeDoesNotMarkALookUpAsRead(t *testing.T) {
 	t.Parallel()
 	r := newReader(t)
@@ -119,9 +131,9 @@ type visit struct {
 	random *rand.Rand
 	tabs   [2]*reader
 
-	reached map[string]int    // the step to resume, by lesson
-	typed   []string          // every line that the user has typed
-	newest  map[string]string // the text that they typed last, by title
+	reached  map[string]int // the furthest step, by lesson
+	typed    []string       // every line that the user has typed
+	versions []string       // the texts that they have typed and not edited since
 }
 
 // Two tabs take lessons, look things up, edit drafts, present, share and close at random moments. The browser's storage
@@ -134,10 +146,11 @@ func TestTwoTabsLoseNoTextAndNoStep(t *testing.T) {
 			first := newReader(t)
 			v := visit{
 				t: t, random: rand.New(rand.NewPCG(uint64(seed), 0)), tabs: [2]*reader{first, first.inNewTab("course")},
-				reached: map[string]int{}, newest: map[string]string{},
+				reached: map[string]int{},
 			}
 			actions := []func(*reader){
-				v.openLesson, v.lookUp, v.move, v.move, v.move, v.animate, v.write, v.write, v.write, v.load, v.present, v.share, v.close,
+				v.openLesson, v.openPlainLink, v.lookUp, v.move, v.move, v.move, v.animate, v.write, v.write, v.write,
+				v.load, v.present, v.share, v.close,
 				func(r *reader) { r.Browser.Notify() },
 				func(r *reader) { r.Send(app.Act{ID: action.ListLessons}) },
 				func(r *reader) { r.Send(app.Act{ID: action.ToggleTools}) },
@@ -157,14 +170,14 @@ func (v *visit) requireStored(b *pagetest.Browser) {
 	for lesson, step := range v.reached {
 		require.Contains(v.t, b.Settings, fmt.Sprintf("%s:%d/6", lesson, step))
 	}
-	var drafts strings.Builder
-	for id, value := range b.Runs {
-		if strings.HasPrefix(id, "draft-") {
-			drafts.WriteString(value)
-		}
+	var drafts []string
+	for _, d := range v.tabs[0].Editor.Drafts() {
+		require.Contains(v.t, b.Runs, d.ID)
+		drafts = append(drafts, d.Text)
 	}
+	require.ElementsMatch(v.t, v.versions, drafts, "only a conflict splits a draft")
 	for _, line := range v.typed {
-		require.Contains(v.t, drafts.String(), line)
+		require.Contains(v.t, strings.Join(drafts, ""), line)
 	}
 }
 
@@ -174,8 +187,15 @@ func (v *visit) openLesson(r *reader) {
 	if !strings.Contains(r.Browser.Progress, lesson+":read") { // Otherwise it opens at an open question, or at its start.
 		require.Equal(v.t, place{lesson, max(v.reached[lesson], 1)}, r.place())
 	}
-	v.reached[lesson] = r.place().step
+	v.reach(r.place())
 }
+
+func (v *visit) openPlainLink(r *reader) {
+	r.Send(app.OpenLink{Fragment: "lesson." + lessonNames[v.random.IntN(len(lessonNames))]})
+	v.reach(r.place())
+}
+
+func (v *visit) reach(at place) { v.reached[at.lesson] = max(v.reached[at.lesson], at.step) }
 
 func (v *visit) lookUp(r *reader) {
 	r.lookUp(lessonNames[v.random.IntN(len(lessonNames))], 1+v.random.IntN(6))
@@ -198,19 +218,22 @@ func (v *visit) animate(r *reader) {
 	}
 }
 
-// noteStep records where do takes the reader. Only going back may lower the stored step.
+// noteStep records where do takes the reader.
 func (v *visit) noteStep(r *reader, do func()) {
 	from := r.place()
 	do()
-	switch to := r.place(); {
-	case to.lesson == "" || r.Lessons.IsLookUp():
-	case to.step < from.step:
-		v.reached[to.lesson] = to.step
-	case to.step > from.step:
-		v.reached[to.lesson] = max(v.reached[to.lesson], to.step)
+	if to := r.place(); to != from && to.lesson != "" && !r.Lessons.IsLookUp() {
+		v.reach(to)
 	}
 }
 
+var (
+	titleLine = regexp.MustCompile(`(?m)^title .*`)
+	// firstTypedLine tells the test which lesson a text is a version of.
+	firstTypedLine = regexp.MustCompile(`say Line \d+`)
+)
+
+// write adds a line to a lesson, and may change its title. All lessons begin with the same title.
 func (v *visit) write(r *reader) {
 	if r.Navigation.ShowsCourse() {
 		r.Act(action.CloseCourse)
@@ -221,12 +244,25 @@ func (v *visit) write(r *reader) {
 	text := r.Editor.Text
 	if !r.Editor.Open {
 		r.Act(action.NewLesson)
-		text = fmt.Sprintf(shortLesson, fmt.Sprint("Lesson ", len(v.typed)))
+		text = fmt.Sprintf(shortLesson, "Mine")
+	}
+	shown := r.Editor.Text
+	if v.random.IntN(3) == 0 { // The model gets the other tab's text, but the field doesn't show it yet.
+		r.Browser.Notify()
+	}
+	if v.random.IntN(3) == 0 {
+		text = titleLine.ReplaceAllString(text, fmt.Sprint("title Lesson ", len(v.typed)))
+		v.edit(r, shown, text)
+		shown = text
 	}
 	v.typed = append(v.typed, fmt.Sprintf("say Line %d.", len(v.typed)))
-	text += v.typed[len(v.typed)-1] + "\n"
-	v.newest[editor.TitleOf(text)] = text
-	r.Send(app.EditorInput{Text: text})
+	v.edit(r, shown, text+v.typed[len(v.typed)-1]+"\n")
+}
+
+func (v *visit) edit(r *reader, shown, text string) {
+	v.versions = append(slices.DeleteFunc(v.versions, func(version string) bool { return version == shown }), text)
+	r.Browser.NowMs++
+	r.Send(app.EditorInput{Text: text, Shown: shown})
 }
 
 func (v *visit) load(r *reader) {
@@ -235,27 +271,29 @@ func (v *visit) load(r *reader) {
 	}
 }
 
-// isOutdated reports whether the tab shows an earlier version of a draft.
-func (v *visit) isOutdated(r *reader) bool {
-	if !r.Lessons.HasLesson() {
-		return false
-	}
-	newest := v.newest[editor.TitleOf(r.Lessons.Player().Text())]
-	return newest != "" && newest != r.Lessons.Player().Text()
+// hasOtherVersion reports whether the lesson that the tab shows lacks something that the user has typed into it.
+func (v *visit) hasOtherVersion(r *reader) bool {
+	return r.Lessons.HasLesson() && slices.ContainsFunc(v.versions, func(version string) bool {
+		text := r.Lessons.Player().Text()
+		return version != text && firstTypedLine.FindString(version) == firstTypedLine.FindString(text)
+	})
 }
+
+var mentionOfVersion = regexp.MustCompile("differs from your latest draft|without your later changes|another version")
 
 func (v *visit) present(r *reader) {
 	r.Notices.Dismiss()
 	r.Send(app.Act{ID: action.TogglePresenting})
 	if r.Appearance.Presenting {
-		require.Equal(v.t, v.isOutdated(r), strings.Contains(r.Notices.Current.Text, "differs"))
+		require.Equal(v.t, v.hasOtherVersion(r), mentionOfVersion.MatchString(r.Notices.Current.Text))
 		r.Appearance.StopPresenting()
 	}
 }
 
 func (v *visit) share(r *reader) {
+	r.Notices.Dismiss()
 	r.Act(action.Share)
-	require.Equal(v.t, v.isOutdated(r), strings.Contains(scenetest.Words(r.Model, ""), "without your later changes"))
+	require.Equal(v.t, v.hasOtherVersion(r), mentionOfVersion.MatchString(scenetest.Words(r.Model, "")))
 	r.Act(action.CloseDialog)
 }
 

@@ -46,9 +46,7 @@ func sharesResult(m *app.Model) bool {
 func drawChallengeShareHeader(b *ui.Builder, m *app.Model) {
 	switch _, isAsking := m.Share.Question(); {
 	case m.Share.OmitsEdits():
-		b.DialogHeader("A link to this challenge", "It contains the challenge on the screen, without your later changes in the editor.")
-		b.Text("card", "share.edited", "button", say.Text("Share the edited text instead"),
-			"type", "button", "data-act", string(action.Share), "data-arg", share.Edited, "data-testid", "share-edited")
+		sharedraw.OtherVersion(b, m, "A link to this challenge", "It contains the challenge on the screen, without your later changes in the editor.")
 	case sharesResult(m):
 		b.DialogHeader("Hand in your result", "")
 		drawOwnResult(b, "card", "card.result", m)

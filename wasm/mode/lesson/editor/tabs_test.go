@@ -1,6 +1,7 @@
 package editor_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -133,7 +134,8 @@ func TestAKeystrokeInAnOutdatedTextFieldKeepsBothVersions(t *testing.T) {
 	x := writing(t, pagetest.NewBrowser(), firstVersion)
 	reviseElsewhere(t, x.Browser, firstVersion+"say Three.\n")
 	x.Browser.Notify()
-	typeIn(x, firstVersion+"#")
+	x.Browser.NowMs++
+	x.Send(app.EditorInput{Text: firstVersion + "#", Shown: firstVersion})
 	require.Equal(t, []string{firstVersion + "#", firstVersion + "say Three.\n"}, textsOf(x))
 }
 
@@ -151,4 +153,116 @@ func TestSavedRunsTellsVersionsOfADraftApart(t *testing.T) {
 	require.Regexp(t, `^version 2 of 2, with “say Two, and a few .*”, draft of 6 lines`, about[0])
 	require.NotContains(t, about[1], "version")
 	require.Contains(t, about[2], "version 1 of 2, with “say Two.”, draft of 6 lines")
+}
+
+func TestDeletingFromAnotherTabsTextKeepsOneDraft(t *testing.T) {
+	t.Parallel()
+	x := writing(t, pagetest.NewBrowser(), firstVersion)
+	y := x.Browser.Open(t, "", "")
+	y.Act(action.ResumeDraft)
+	typeIn(y, firstVersion+"say Threee")
+	x.Browser.Notify()
+	x.Browser.NowMs++
+	x.Send(app.EditorInput{Text: firstVersion + "say Three", Shown: x.Editor.Text})
+	x.Browser.Notify()
+	require.Equal(t, []string{firstVersion + "say Three"}, textsOf(x))
+	require.Equal(t, x.Editor.Text, y.Editor.Text)
+}
+
+// shareWords returns the words of the Share dialog.
+func shareWords(x *pagetest.Tab) string {
+	x.Act(action.Share)
+	defer x.Act(action.CloseDialog)
+	return scenetest.Words(x.Model, "")
+}
+
+func TestBothSidesOfAConflictMentionTheOtherUntilItIsDeleted(t *testing.T) {
+	t.Parallel()
+	for _, text := range []string{firstVersion, web.ChallengeTemplate} {
+		x := writing(t, pagetest.NewBrowser(), text)
+		y := x.Browser.Open(t, "", "")
+		y.Act(action.ResumeDraft)
+		typeIn(x, text+"# x\n")
+		typeIn(y, text+"# y\n")
+		x.Browser.Notify()
+		for _, tab := range []*pagetest.Tab{x, y} {
+			require.Contains(t, shareWords(tab), "another version")
+			if text == firstVersion {
+				tab.Act(action.TogglePresenting)
+				require.Contains(t, tab.Notices.Current.Text, "another version")
+				tab.Act(action.TogglePresenting)
+			}
+		}
+		y.Act(action.DeleteDraft, x.Editor.DraftID())
+		y.Notices.Dismiss()
+		require.NotContains(t, shareWords(y), "another version")
+	}
+}
+
+func TestALaterVersionIsFoundWhateverHasChanged(t *testing.T) {
+	t.Parallel()
+	const rewritten = "glassraft 1\ntitle Elections\nadd-nodes 5 voters=(1,2,3,4,5)\nsay Uno.\ncampaign 2\nsay Dos.\n"
+	long := firstVersion + strings.Repeat("say More.\n", 20)
+	for name, edits := range map[string][]string{
+		"revised":      {firstVersion, rewritten},
+		"pasted over":  {long, rewritten},
+		"emptied":      {long, "", rewritten},
+		"both in turn": {long, long + "#", rewritten},
+	} {
+		x := writing(t, pagetest.NewBrowser(), edits[0])
+		x.Act(action.LoadDraft)
+		x = x.Reload()
+		y := x.Browser.Open(t, "", "")
+		y.Act(action.ResumeDraft)
+		for _, text := range edits[1:] {
+			typeIn(y, text)
+		}
+		require.NotContains(t, shareWords(y), "instead", name)
+		require.Contains(t, shareWords(x), "without your later changes", name)
+		x.Close()
+
+		z := x.Browser.Open(t, "", "")
+		z.Act(action.OpenSavedRun, x.Run)
+		z.Act(action.Share, share.Edited)
+		require.Equal(t, rewritten, z.Lessons.Player().Text(), name)
+	}
+}
+
+func TestTwoLessonsFromTheTemplateAreUnrelated(t *testing.T) {
+	t.Parallel()
+	elections := web.Template + "say Elections.\n"
+	x := writing(t, pagetest.NewBrowser(), elections)
+	writing(t, x.Browser, web.Template+"say Snapshots.\n")
+	require.NotContains(t, shareWords(x), "instead")
+
+	x.Act(action.NewLesson)
+	typeIn(x, web.Template+"say Leases.\n")
+	x.Act(action.CloseEditor)
+	require.NotContains(t, shareWords(x), "instead")
+	x.Act(action.TogglePresenting)
+	require.Equal(t, elections, x.Lessons.Player().Text())
+}
+
+func TestEditingALessonFromAFileMakesALaterVersion(t *testing.T) {
+	t.Parallel()
+	x := pagetest.NewBrowser().Open(t, "", "")
+	x.Send(app.FileOpened{Name: "lesson.txt", Content: []byte(firstVersion)})
+	x.Act(action.EditScript)
+	typeIn(x, secondVersion)
+	x.Act(action.CloseEditor)
+	require.Contains(t, shareWords(x), "without your later changes")
+}
+
+func TestALaterVersionOfADraftOfRelease17IsFound(t *testing.T) {
+	t.Parallel()
+	x := writing(t, pagetest.NewBrowser(), firstVersion)
+	x.Act(action.LoadDraft)
+	x.Close()
+	for id, value := range x.Browser.Runs {
+		x.Browser.Runs[id] = regexp.MustCompile(`,"lineage":"[^"]*"`).ReplaceAllString(value, "")
+	}
+	reviseElsewhere(t, x.Browser, secondVersion)
+	y := x.Browser.Open(t, "", "")
+	y.Act(action.OpenSavedRun, x.Run)
+	require.Contains(t, shareWords(y), "without your later changes")
 }

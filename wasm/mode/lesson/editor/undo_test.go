@@ -61,7 +61,7 @@ func TestUndoAndRedoPassThroughTheSameTexts(t *testing.T) {
 			if text != m.Editor.Text {
 				texts = append(texts, text)
 			}
-			m.Editor.Input(text, 0)
+			m.Editor.Input("", text, 0)
 			m.Editor.Pause()
 		}
 		for i := len(texts) - 2; i >= 0; i-- {

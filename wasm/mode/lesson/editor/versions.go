@@ -1,14 +1,18 @@
 package editor
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 )
 
-// This file finds the later versions of a text, which the user may have written in another tab.
+// This file finds the other versions of a text, which the user may have written in another tab.
 
 // newLineage returns a Draft.Lineage that no other text has.
-func (m *Model) newLineage() string { return idOf(fmt.Sprint(m.window.TabID, m.window.Now(), m.Text)) }
+func (m *Model) newLineage(text string) string {
+	return idOf(fmt.Sprint(m.window.TabID, m.window.Now(), text))
+}
 
 // revisionOf returns the revision that has replaced a draft in the storage, or false if none has.
 func (m *Model) revisionOf(earlier Draft) (Draft, bool) {
@@ -35,27 +39,65 @@ func (m *Model) ReadDraft() {
 		m.Type(d.Text, m.CaretTarget)
 		m.Pause()
 	}
-	m.draft, m.Text, m.editedFrom, m.isFromOtherTab = d, d.Text, "", true
+	m.draft, m.parent, m.Text, m.editedFrom, m.isFromOtherTab = d, d, d.Text, "", true
 	m.record(before, false)
 }
 
-// LaterVersion returns the newest draft that seems to be a later version of a text, or the zero value. That is a draft
-// with the same title or, if the text is no longer a draft itself, with most of its lines.
-func (m *Model) LaterVersion(text string) Draft {
-	own, err := m.findDraft(idOf(text))
-	isDraft, title := err == nil, TitleOf(text)
+// lineageOf returns the lineage of a lesson or a challenge, or "" if it has none. recorded is what RecordPlayed has
+// returned for its run, or "".
+func (m *Model) lineageOf(text, recorded string) string {
+	id := idOf(text)
 	for _, d := range m.Drafts() {
-		isSimilar := title != "" && TitleOf(d.Text) == title || !isDraft && hasMostLines(d.Text, text)
-		if isSimilar && d.Edited > own.Edited {
-			return d
+		switch {
+		case d.ID == id:
+			return d.Lineage
+		case d.Lineage == id: // The text was a draft of release 1.7, or came from a file.
+			recorded = cmp.Or(recorded, id)
 		}
 	}
-	return Draft{}
+	if recorded == "" && text == m.played.Text {
+		return m.played.Lineage
+	}
+	return recorded
 }
 
-// hasMostLines reports whether a text has more than half of the non-blank lines of another.
-func hasMostLines(text, other string) bool {
-	return 2*len(LinesNotIn(other, text)) < len(LinesNotIn(other, ""))
+// RecordPlayed records the lesson or challenge on the screen, so that an edit of it becomes a version of it. It returns
+// the lineage to save with the run. recorded is the one that the run already has, or "".
+func (m *Model) RecordPlayed(text, recorded string) (lineage string) {
+	if text != m.played.Text || recorded != m.played.Lineage {
+		m.played = Draft{ID: idOf(text), Text: text, Lineage: cmp.Or(m.lineageOf(text, recorded), m.newLineage(text))}
+	}
+	return m.played.Lineage
+}
+
+// Version is a draft with changes that a lesson or a challenge lacks.
+type Version struct {
+	Draft
+
+	// IsConflict means that each has changes that the other lacks. Otherwise the draft is a later version.
+	IsConflict bool
+}
+
+// OtherVersion returns the newest other version of a text, or the zero value. recorded is as for RecordPlayed.
+func (m *Model) OtherVersion(text, recorded string) (other Version) {
+	id, lineage, drafts := idOf(text), m.lineageOf(text, recorded), m.Drafts()
+	isDraft := slices.ContainsFunc(drafts, func(d Draft) bool { return d.ID == id })
+	for _, d := range slices.Backward(drafts) {
+		switch {
+		case d.ID == id:
+		case d.Lineage == lineage: // A revision would have replaced the text.
+			other = Version{d, isDraft}
+		case d.From == id, d.From != "" && d.From == other.ID:
+			other.Draft = d
+		}
+	}
+	return other
+}
+
+// HasHiddenRevision reports whether the hidden draft has replaced a text. recorded is as for RecordPlayed.
+func (m *Model) HasHiddenRevision(text, recorded string) bool {
+	_, err := m.findDraft(idOf(text))
+	return err != nil && m.HasHiddenDraft() && m.draft.Lineage == m.lineageOf(text, recorded)
 }
 
 // LinesNotIn returns the non-blank lines of a text that another text lacks, without their indentation.
