@@ -22,13 +22,12 @@ import (
 
 // notCompared lists the fields that a rollback need not restore, by their type and name, with the reason.
 var notCompared = map[string]string{
-	"autosave.Model.saver":        "a cache, which OnRollback discards if it is stale",
-	"player.Model.eventNumbers":   "a cache of the positions of events",
-	"session.caption.moments":     "a cache, which checks itself against the history",
-	"session.runState.violations": "a cache, which checks itself against the history",
-	"script.Runner.frames":        "a cache of the latest frame",
-	"viewer.Model.cache":          "a cache, which checks itself against the history",
-	"course.Model.index":          "an index of the questions, built on first use",
+	"autosave.Model.saver":      "a cache, which OnRollback discards if it is stale",
+	"player.Model.eventNumbers": "a cache of the positions of events",
+	"session.caption.moments":   "a cache, which checks itself against the history",
+	"script.Runner.frames":      "a cache of the latest frame",
+	"viewer.Model.cache":        "a cache, which checks itself against the history",
+	"course.Model.index":        "an index of the questions, built on first use",
 }
 
 // contents lists every value that the model refers to, by its path. It follows pointers, so it also notices a write through one.
