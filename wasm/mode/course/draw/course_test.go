@@ -49,9 +49,10 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	}
 	require.Contains(t, text, "Back to the lesson", "Continue leads to another lesson")
 	require.NotRegexp(t, "span: (Answered|Solved)", text, "zeros are left out")
-	after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: "1"}, app.Act{ID: action.OpenLesson, Arg: first.Name})
-	progress, _ = m.Course.ProgressIn(first.Name)
-	require.Equal(t, m.Course.QuestionsLeft(first.Name)[0], progress.Step, "the lesson opens at a question that is left")
+	after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: "1"})
+	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: first.Name}))
+	require.Equal(t, m.Course.QuestionsLeft(first.Name)[0], m.Lessons.Player().Step(), "the lesson opens at a question that is left")
+	text = after()
 	require.NotContains(t, text, "span: finished", "skipping the questions doesn't finish a lesson")
 
 	for _, step := range m.Course.QuestionsLeft(first.Name) {
