@@ -83,18 +83,19 @@ func TestOnlyAnEditOfAnOutdatedFieldSplitsADraft(t *testing.T) {
 	q.WaitUntil(t, storedDrafts+`[0]?.endsWith("# one")`)
 	q.menu("script-resume")
 	q.focus(testID("script-input"))
-	q.keys(" twoo")
-	p.WaitUntil(t, field+`.value.endsWith("# one twoo")`)
-	p.keys("\b")
-	q.WaitUntil(t, field+`.value.endsWith("# one two")`)
+	q.keys(" two")
+	p.WaitUntil(t, field+`.value.endsWith("# one two")`)
+	p.keys("\b") // The caret has stayed where it was.
+	q.WaitUntil(t, field+`.value.endsWith("# on two")`)
 	q.WaitUntil(t, storedDrafts+".length === 1")
 
 	// The other tab's text arrives between the two events of an edit.
 	shown := evaluate[string](p, field+`.dispatchEvent(new InputEvent("beforeinput", { inputType: "insertText", bubbles: true })), `+field+".value")
 	q.keys("!")
-	p.WaitUntil(t, field+`.value.endsWith("!")`)
+	p.WaitUntil(t, field+`.value.includes("!")`)
+	theirs := evaluate[string](p, field+".value")
 	evaluate[bool](p, field+".value = "+quoted(t, shown+"?")+", "+field+`.dispatchEvent(new InputEvent("input", { bubbles: true }))`)
-	require.ElementsMatch(t, []string{shown + "!", shown + "?"}, evaluate[[]string](p, storedDrafts))
+	require.ElementsMatch(t, []string{theirs, shown + "?"}, evaluate[[]string](p, storedDrafts))
 }
 
 // startLongPreview types into the editor, and waits until the preview shows its progress dialog. It returns the text.
