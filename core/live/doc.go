@@ -65,7 +65,7 @@
 // Leader has returned a leader on every initial member, no acknowledged write is lost this way.
 //
 // There is one exception. If a majority of the initial members start again and hear from no other node, they form a
-// new, empty cluster. A sole initial member does so immediately. The writes that they accept are lost when the old
+// new, empty cluster. That includes a sole initial member. The writes that they accept are lost when the old
 // cluster reaches them. So give Peers to a process only the first time that it starts, if you can.
 //
 // A member that starts after the first election doesn't vote until a leader has reached it. Until then, it doesn't

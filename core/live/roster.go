@@ -4,6 +4,7 @@ import (
 	"errors"
 	"log/slog"
 	"math/rand/v2"
+	"time"
 
 	"go.etcd.io/raft/v3/raftpb"
 
@@ -97,12 +98,32 @@ func (l *loop) admitSender(m *raftpb.Message) bool {
 	sender, _ := incarnationIn(m, from)
 	if sender.number != l.roster.known[from].number {
 		l.warn(warning{slog.LevelWarn, "dropped a message from a node that started again without its log: remove it, and add a node with a new ID", from})
+		l.tellOfReusedID(m)
 		return false
 	}
 	if t := m.GetType(); t == raftpb.MsgVoteResp || t == raftpb.MsgAppResp || t == raftpb.MsgHeartbeatResp {
 		l.lastResponse[from] = m
 	}
 	return sender.isConfirmed || !l.roster.hasConfirmed
+}
+
+// tellOfReusedID answers a dropped pre-vote with the roster, which stops its sender. Otherwise that node could elect a
+// leader with others that have lost their logs, before any leader of this cluster reaches it.
+func (l *loop) tellOfReusedID(dropped *raftpb.Message) {
+	if dropped.GetType() == raftpb.MsgPreVote {
+		refusal := &raftpb.Message{Type: new(raftpb.MsgPreVoteResp), From: dropped.To, To: dropped.From, Reject: new(true)}
+		sender{l.Node}.Send(l.config.ID, refusal, nil)
+	}
+}
+
+// awaitOldCluster gives the cluster that a sole initial member may have had before time to reach it. Within two election
+// timeouts, its leader sends a heartbeat, or its followers campaign.
+func (l *loop) awaitOldCluster() {
+	if isStub(l.config.Transport) || l.roster.known[l.config.ID].isConfirmed {
+		return
+	}
+	time.Sleep(3 * l.config.ElectionTimeout)
+	l.stepMessages()
 }
 
 // confirmIncarnations lets a leader confirm the incarnations that a majority knows. The first leader confirms its voters

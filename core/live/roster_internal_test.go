@@ -289,8 +289,30 @@ func TestTheOnlyInitialMemberStopsWhenItsOldClusterReachesIt(t *testing.T) {
 		require.NoError(t, first.AddVoter(t.Context(), 3))
 		write(t, first, "set x 1")
 		first = startAgain(t, first)
+		_, err := first.Write(within(t, time.Second), "set y 2")
+		require.ErrorContains(t, err, reusedAdvice)
 		require.Equal(t, "1", read(t, second, "x"))
 		require.ErrorContains(t, first.Stop(), reusedAdvice)
+	})
+}
+
+// A supervisor starts each process again as soon as it fails. No leader is left that would contact them.
+func TestTwoNodesThatLostTheirLogsFormNoClusterBesideTheThird(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		leader, follower := roles(t, cluster(t, sockets{w}, 1, 2, 3))
+		write(t, leader, "set x 1")
+		time.Sleep(time.Second)
+		empty := []*Node{startAgain(t, follower), startAgain(t, leader)}
+		for range 1000 {
+			for i, n := range empty {
+				if n.Status().Failure != nil {
+					empty[i] = startAgain(t, n)
+				}
+				_, err := empty[i].Write(within(t, 10*ms), "set y 2")
+				require.Error(t, err)
+			}
+			time.Sleep(10 * ms)
+		}
 	})
 }
 
