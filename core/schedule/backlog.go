@@ -35,6 +35,20 @@ func (o Options) arrival(c *core.Cluster, m *core.Message, waiting *backlogs) (a
 	return true, n.DiskHangs() && isWriteQueueFull(n, m)
 }
 
+// Overflowing returns the messages to a node for which its backlog has no room, in the order in which they were sent.
+func (o Options) Overflowing(c *core.Cluster, n *core.Node) (ids []core.MsgID) {
+	if !n.Frozen() && !n.DiskHangs() {
+		return nil
+	}
+	var waiting backlogs
+	for _, m := range c.InFlight() {
+		if _, overflows := o.arrival(c, m, &waiting); overflows && m.To() == n.ID() {
+			ids = append(ids, m.ID)
+		}
+	}
+	return ids
+}
+
 // isWriteQueueFull reports whether a message would add a write to a full queue. Heartbeats add none, and they keep the
 // node from starting an election.
 func isWriteQueueFull(n *core.Node, m *core.Message) bool {
