@@ -26,9 +26,14 @@ func TestRandomFaultsKeepTheNetworkSettings(t *testing.T) {
 		"End the faults":     func(x *pagetest.Tab) *pagetest.Tab { x.Act(action.EndFaults); return x },
 		"the level none":     func(x *pagetest.Tab) *pagetest.Tab { setFaults(x, "level", "calm"); return x },
 		"a command":          func(x *pagetest.Tab) *pagetest.Tab { require.NoError(t, x.Do("hostility calm")); return x },
-		"a reload":           (*pagetest.Tab).Reload,
-		"Stop the faults":    func(x *pagetest.Tab) *pagetest.Tab { x.Act(action.PlayQuiet); return x },
-		"Stop after reload":  func(x *pagetest.Tab) *pagetest.Tab { x = x.Reload(); x.Act(action.PlayQuiet); return x },
+		"the end after a reload": func(x *pagetest.Tab) *pagetest.Tab {
+			x = x.Reload()
+			require.True(t, x.Session.HasRandomFaults())
+			require.NoError(t, x.Do("run for 2s"))
+			return x
+		},
+		"Stop the faults":   func(x *pagetest.Tab) *pagetest.Tab { x.Act(action.PlayQuiet); return x },
+		"Stop after reload": func(x *pagetest.Tab) *pagetest.Tab { x = x.Reload(); x.Act(action.PlayQuiet); return x },
 	} {
 		x := pagetest.NewBrowser().Open(t, "", "", pagetest.WithoutMotion)
 		cluster := func() *core.Cluster { return x.Session.History().Cluster() }

@@ -179,11 +179,9 @@ func TestAutosaveKeepsTheUsersRunWhileARepeatIsOpen(t *testing.T) {
 	x.Pass(5_000)
 
 	require.Len(t, x.Browser.Runs, 1)
-	record, err := x.Browser.StoredRuns(x)[0].Read()
-	require.NoError(t, err)
-	require.True(t, record.Faults)
 	x.Crash()
 	again := x.Browser.Open(t, x.Run, x.Fragment)
+	require.True(t, again.Session.HasRandomFaults())
 	require.Equal(t, want, again.Trace())
 	require.True(t, again.WhatIf.HasQuestion())
 }
