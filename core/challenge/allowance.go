@@ -174,3 +174,8 @@ func (c *Challenge) checkRequest(action script.Action) error {
 	}
 	return fmt.Errorf("the state machine rejects %q (%w); write a request such as: set x 5", request, err)
 }
+
+func (a allowance) addsNodes() bool {
+	do, isEvent := a.example.(script.Do)
+	return isEvent && do.Event.Kind() == core.KindAddNodes
+}

@@ -206,7 +206,7 @@ func (c *Challenge) runSetup(watch func(*history.History) error) error {
 	c.setup = r.History().Events()
 	for _, command := range c.file.Commands {
 		if goal, is := command.Action.(script.Reach); is {
-			if err := checkTestable(goal, r.History()); err != nil {
+			if err := c.checkTestable(goal, r.History()); err != nil {
 				return script.LineError{Line: command.Line, Err: err}
 			}
 		}

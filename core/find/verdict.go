@@ -69,7 +69,9 @@ func (r *Run) recordEvaluation(q *query, unchecked error) {
 		i, r.evaluated = len(r.evaluated), append(r.evaluated, evaluation{query: q})
 	}
 	if unchecked != nil {
-		r.evaluated[i].unchecked = cmp.Or(r.evaluated[i].unchecked, unchecked)
+		if !q.condition.NamesMissingNode(r.Cluster) { // The node may be added later, so whyUnjudged decides about it.
+			r.evaluated[i].unchecked = cmp.Or(r.evaluated[i].unchecked, unchecked)
+		}
 		r.unreadable = cmp.Or(r.unreadable, q.condition.CheckValues(r.Cluster))
 	}
 }

@@ -28,15 +28,16 @@ import "glassraft/core/internal/condition"
 // every.last means that some node's commit index is at least the last index of every node, and every.log = every.log
 // means that all logs are equal.
 //
-// A comparison with a missing value is always false. A value is missing if the node does not exist, if there is no
-// leader, if no node is up for "every" or "any", or if the node has no such value. For example, a node that is down has
-// no applied index, and only a leader has match indexes. So while S1 is down, "S1.applied != 3" is false, but "not
-// S1.applied = 3" is true. In contrast, none is an ordinary value, such as the vote of a node that has not voted, or
-// the value of a key that is not set.
+// A comparison with a missing value is always false. A value is missing if there is no leader, if no node is up for
+// "every" or "any", or if the node has no such value. For example, a node that is down has no applied index, and only a
+// leader has match indexes. So while S1 is down, "S1.applied != 3" is false, but "not S1.applied = 3" is true. In
+// contrast, none is an ordinary value, such as the vote of a node that has not voted, or the value of a key that is not
+// set.
 //
-// Some comparisons can't be checked: recovery if it can't be simulated, recovers also if Raft doesn't promise a
-// recovery, violated(P) if the run doesn't check the property P, and value(KEY) if the state machine can't supply it. If
-// the result of a condition depends on such a comparison, neither the condition nor its negation holds.
+// Some comparisons can't be checked: one about a node that doesn't exist, recovery if it can't be simulated, recovers
+// also if Raft doesn't promise a recovery, violated(P) if the run doesn't check the property P, and value(KEY) if the
+// state machine can't supply it. If the result of a condition depends on such a comparison, neither the condition nor
+// its negation holds.
 //
 // A Condition has a String method, whose result ParseCondition parses back. It also implements encoding.TextMarshaler and
 // encoding.TextUnmarshaler, so it can be saved, for example with encoding/json.

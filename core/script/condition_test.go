@@ -43,7 +43,7 @@ func TestConditionDescribesItself(t *testing.T) {
 	require.True(t, c.Stated())
 	require.False(t, script.Condition{}.Stated())
 	require.Equal(t, "S4.up and not violated(Election Safety) < 0", c.String())
-	require.Equal(t, "there is no S4", c.Explain(script.Situation{}))
+	require.Contains(t, c.Explain(script.Situation{}), "there is no S4")
 	require.Equal(t, []script.Required{
 		{Comparison: "S4.up"},
 		{Comparison: "violated(Election Safety) < 0", Denied: true},

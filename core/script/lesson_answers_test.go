@@ -71,7 +71,7 @@ func TestAnswersAreHeldAgainstTheRun(t *testing.T) {
 func TestAnswersAreHeldBesideStatedOutputs(t *testing.T) {
 	t.Parallel()
 	for _, head := range []string{"", "glassraft 1\n"} {
-		result := run(t, head+"ask Who leads?\n  - S2 | leader = S2\n  + S1 | leader = S1\n_breakpoint\n----\nok\n")
+		result := run(t, head+"ask Who leads?\n  - S2 | leaders = 2\n  + S1 | leaders = 1\n_breakpoint\n----\nok\n")
 		require.Len(t, result.Differences, 1)
 		require.ErrorContains(t, result.Differences[0].Err, `the right answer "S1": `)
 	}

@@ -22,7 +22,7 @@ func Searchable(c script.Condition, start script.Situation) error {
 // condition names a node that the run lacks, or it is about safety and some answers weren't judged. m is nil for a
 // built-in state machine.
 func OfRun(c script.Condition, cluster *core.Cluster, m *machine.Checker) error {
-	if int(c.LastNode()) > len(cluster.Nodes()) {
+	if c.NamesMissingNode(cluster) {
 		return fmt.Errorf("there is no %v; correct the condition, or start with more nodes", c.LastNode())
 	}
 	if c.AboutSafety() {

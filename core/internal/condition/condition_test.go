@@ -122,7 +122,7 @@ func TestConditions(t *testing.T) {
 		{"any", []string{"any.term = 2", "any.votes = 2", "any.paused", "any.role = down"}, []string{"any.term = 7"}},
 		{"the leader", []string{"leader.term = 3", "leader.commit >= every.commit", "leader.last = 5"}, []string{"leader.term = 2", "every.commit >= leader.commit"}},
 		{"every on the left, any on the right", []string{"every.commit >= any.commit", "every.term >= any.last-term"}, []string{"every.log = every.log", "any.log = every.log", "every.term = any.commit"}},
-		{"a node that is not there", []string{"not S9.term = 0"}, []string{"S9.term = 0", "S9.term != 0", "S9.up", "S1.term > S9.term", "S1.term != S9.term"}},
+		{"a node that is not there", []string{"S9.up or S1.up"}, []string{"not S9.term = 0", "leader != S9", "S9.term = 0", "S9.term != 0", "S9.up", "S1.term > S9.term", "S1.term != S9.term"}},
 		{"the cluster's leader", []string{"leader = S1", "leaders = 2", "leader != none", "leader = S1.leader"}, []string{"leader = S2", "leader = none"}},
 		{"the highest", []string{"term = 7", "commit = 9", "term > S1.term"}, []string{"term = 3"}},
 		{"time and events", []string{"time = 1500.25ms", "time > 1.5s", "time < 1500251us", "time >= 0s", "events = 42"}, []string{"time = 1.5s", "events > 42"}},
@@ -155,7 +155,7 @@ func TestAConditionOnNothing(t *testing.T) {
 		want      bool
 		why       string
 	}{
-		{"S1.term = 0", condition.Situation{}, false, "there is no S1"},
+		{"S1.term = 0", condition.Situation{}, false, "there is no S1 (name only nodes that have been added)"},
 		{"up = 0 and leader = none and safe", condition.Situation{}, true, "up is 0; leader is none; safe is true"},
 		{"every.term = 2", down, false, "no node is up"},
 		{"any.term = 2", down, false, "no node is up"},
@@ -516,7 +516,8 @@ func TestAConditionIsReadBackAsItWasWritten(t *testing.T) {
 		require.NotEmpty(t, c.Explain(s))
 		require.NotContains(t, c.Explain(s), "\n")
 		if len(c.String()) < condition.BytesMax-len("not ()") {
-			require.Equal(t, !c.Holds(s), parseCondition(t, "not ("+c.String()+")").Holds(s))
+			holds, unchecked := c.Check(s)
+			require.Equal(t, !holds && unchecked == nil, parseCondition(t, "not ("+c.String()+")").Holds(s))
 		}
 	})
 	require.Greater(t, parsed, 10)

@@ -46,6 +46,11 @@ func (e expression) required(negated bool) []Required {
 // the condition names no node.
 func (c Condition) LastNode() core.NodeID { return c.root.lastNode() }
 
+// NamesMissingNode reports whether the condition names a node that the cluster doesn't have, or doesn't have yet.
+func (c Condition) NamesMissingNode(cluster *core.Cluster) bool {
+	return int(c.LastNode()) > len(cluster.Nodes())
+}
+
 func (e expression) lastNode() (last core.NodeID) {
 	for _, part := range e.parts {
 		last = max(last, part.lastNode())
