@@ -199,7 +199,7 @@ func TestAStateMachineOfOnesOwn(t *testing.T) {
 		output string
 	}{
 		{"", model, false, "^note: retried requests were not checked.*\n$"},
-		{"no snapshots", model, false, "note: snapshots were not checked"},
+		{"no snapshots", model, true, "Snapshot failed after every request.*not written yet"},
 		{"skips", porcupine.Model{}, false, "^note: linearizability was not checked"},
 		{"skips", model, true, "(?s)violates Linearizability.*There is no link[^#]*$"},
 		{"forgets", porcupine.Model{}, true, "violates Snapshot Restore"},

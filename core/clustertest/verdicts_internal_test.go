@@ -228,3 +228,47 @@ func TestARestartedDurableMachineNeedsNoState(t *testing.T) {
 	c.Restart(1)
 	c.Write(c.WaitForLeader(), "count")
 }
+
+func TestExactlyOnceNeedsRetriesIfARequestIsRepeated(t *testing.T) {
+	t.Parallel()
+	requireFailure(t, `^expect violated\(Exactly Once\) < 1.*can't be checked: set .*Retries`, func(t testing.TB) {
+		c := NewOf(t, 3, Machine{New: newCounter})
+		c.Write(1, "@a/1 count")
+		c.Play("expect violated(Exactly Once) = 0")
+		c.Write(1, "@a/1 count")
+		c.Play("expect violated(Exactly Once) < 1")
+	})
+}
+
+func TestAnswersAfterAnExpectedViolationFailATestWithAModel(t *testing.T) {
+	t.Parallel()
+	model := porcupine.Model{
+		Init: func() any { return 0 },
+		Step: func(state, _, _ any) (bool, any) { return state.(int) == 0, 1 },
+	}
+	violate := func(t testing.TB) *Cluster {
+		c := NewOf(t, 3, Machine{New: newCounter, Model: model})
+		c.ExpectViolation(check.Linearizability)
+		c.Write(1, "count")
+		c.Write(2, "count") // S2 answers after the violation, which occurs on the leader.
+		c.Play("stabilize")
+		return c
+	}
+	const advice = "after a violation or a panic; end the test there"
+	requireFailure(t, advice, func(t testing.TB) { violate(t).Write(1, "count") })
+	requireFailure(t, advice, func(t testing.TB) {
+		c := NewOf(t, 3, Machine{New: newPicky, Model: porcupine.Model{Init: model.Init, Step: func(s, _, _ any) (bool, any) { return true, s }}})
+		c.ExpectPanic("unknown key")
+		c.WaitUntil(c.Do(core.Read{Node: 2, Key: "b"}).Done)
+		c.Read(1, "a")
+	})
+	violate(t)
+}
+
+func TestAnIntendedMalformedRequestIsSentWithPlay(t *testing.T) {
+	t.Parallel()
+	c := New(t, 3)
+	c.Play("propose 1 sett")
+	c.Play("stabilize")
+	c.Play("expect S1.answer != ok")
+}

@@ -16,18 +16,19 @@ import (
 
 // adder adds 1 for the request "add", which it answers with ok, and answers any other request with the sum.
 type adder struct {
-	fsm.Appender // for LastApplied
-	sessions     fsm.Sessions
-	sum          int
+	applied  uint64
+	sessions fsm.Sessions
+	sum      int
 
 	hasSessions bool
 	offset      int // a bug if it isn't 0: it is added to each sum in an answer
 }
 
 func (a *adder) Apply(index uint64, data []byte) (fsm.Response, error) {
-	if _, err := a.Appender.Apply(index, data); err != nil {
-		return fsm.Response{}, err
+	if index <= a.applied {
+		return fsm.Response{}, fsm.ErrAlreadyApplied
 	}
+	a.applied = index
 	request, err := fsm.ParseRequest(data)
 	if !a.hasSessions {
 		request = fsm.Request{Command: request.Command}
@@ -41,7 +42,24 @@ func (a *adder) Apply(index uint64, data []byte) (fsm.Response, error) {
 	}), err
 }
 
-func (a *adder) Snapshot() ([]byte, error) { return nil, errors.New("these tests need no snapshots") }
+func (a *adder) Snapshot() ([]byte, error) {
+	return a.sessions.AppendText(fmt.Appendln(nil, a.sum, a.applied))
+}
+
+func (a *adder) Restore(snapshot []byte) error {
+	numbers, sessions, _ := strings.Cut(string(snapshot), "\n")
+	if _, err := fmt.Sscan(numbers, &a.sum, &a.applied); err != nil {
+		return err
+	}
+	return a.sessions.UnmarshalText([]byte(sessions))
+}
+
+func (a *adder) LastApplied() uint64 { return a.applied }
+
+// snapshotless can't take a snapshot.
+type snapshotless struct{ adder }
+
+func (*snapshotless) Snapshot() ([]byte, error) { return nil, errors.New("not written yet") }
 
 func adderWorld(hasSessions bool, offset int) find.World {
 	return find.World{
@@ -95,7 +113,7 @@ func TestAModelThatCannotFollowTheLogFailsTheTest(t *testing.T) {
 func TestAWorldThatCannotBeCopiedFailsTheTest(t *testing.T) {
 	t.Parallel()
 	w := worldAfter(t, proposals("add"))
-	w.Machine = adderWorld(true, 0).Machine
+	w.Machine = func() fsm.StateMachine { return &snapshotless{} }
 	require.Contains(t, never(t, w, "not safe").errors, "failed in Snapshot")
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"glassraft/core"
 	"glassraft/core/check"
@@ -12,6 +13,7 @@ import (
 	"glassraft/core/internal/pagelink"
 	"glassraft/core/say/english"
 	"glassraft/core/script"
+	"glassraft/fsm"
 )
 
 // T is the part of *testing.T that Never uses.
@@ -43,8 +45,9 @@ type T interface {
 //   - World.Machine is not set, although State, Model or Retries is.
 //   - The condition is about safety, snapshots of the same index differ, and World.State is not set.
 //   - The condition has violated(P), and the world doesn't check the property P at all. The error names the field to
-//     set: World.Model for the Linearizability of your own state machine, World.Machine for Determinism and Snapshot
-//     Restore, and World.Config.CheckSteps for a single-step rule. The condition "not safe" needs none of them.
+//     set: World.Model for the Linearizability of your own state machine, World.Retries for its Exactly Once,
+//     World.Machine for Determinism and Snapshot Restore, and World.Config.CheckSteps for a single-step rule. The
+//     condition "not safe" needs none of them.
 //   - None of the runs could be judged. A run can't be judged if the condition can't be checked in it or names a node
 //     that it lacks, if World.Model can't judge its answers, or if it ends at a known bug of etcd/raft.
 //
@@ -102,6 +105,10 @@ func (w World) reportOtherFailure(t T, result Result, c script.Condition, failur
 		}
 		if differ && c.AboutSafety() {
 			unchecked = machine.ErrNeedsState
+		}
+		// This comes after the search, because a faulty Apply or Restore violates Exactly Once even without retries.
+		if _, isKV := w.Machine().(*fsm.KV); !isKV && !w.Retries && slices.Contains(c.Properties(), check.ExactlyOnce) {
+			unchecked = errors.New("violated(Exactly Once) can't be checked: " + machine.NeedsRetries)
 		}
 	}
 	if orPanic, panicsCount := OrPanic(c); panicsCount && result.Panicked.Seed != 0 {

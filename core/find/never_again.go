@@ -33,6 +33,8 @@ import (
 //   - World.State is not set, although the script's say line compares states, or although snapshots of the same index
 //     differ.
 //   - World.Machine is not set, although State, Model or Retries is.
+//   - The script may be about a wrong answer, but no request reaches the state machine.
+//   - The state machine's Snapshot fails after every request.
 //   - World.Model can't judge an answer, or the state machine rejects every request. If it rejects only some, the first
 //     is logged, because rejecting it may be the fix.
 //
@@ -87,7 +89,7 @@ func NeverAgain(t T, w World, text string) {
 		t.Errorf("%v%s", err, onNewLines(stack.In(err)))
 		return
 	}
-	if err := cmp.Or(w.checkShowsBug(r, text, properties), r.checkJudged(), w.checkScript(&whole)); err != nil {
+	if err := cmp.Or(w.checkShowsBug(r, text, c, properties), r.checkJudged(), w.checkScript(&whole)); err != nil {
 		t.Errorf("%v", err)
 		return
 	}
@@ -102,12 +104,15 @@ func NeverAgain(t T, w World, text string) {
 	}
 }
 
-// checkShowsBug returns an error if the run of a script lacks a check that could show its bug. text is the script, and
-// expected holds the properties that its last lines name.
-func (w World) checkShowsBug(r *Run, text string, expected []check.Property) error {
+// checkShowsBug returns an error if the run of a script lacks a check that could show its bug. text is the script, c is
+// its condition, and expected holds the properties that its last lines name.
+func (w World) checkShowsBug(r *Run, text string, c script.Condition, expected []check.Property) error {
+	mayBeAboutModel := slices.Contains(expected, check.Linearizability) || len(expected) == 0 && c.AboutSafety()
 	switch {
 	case r.Cluster.Events() == 0:
 		return errors.New("the script has no events to play")
+	case mayBeAboutModel && r.machine.JudgesAnswers() && len(r.machine.Inputs()) == 0:
+		return errors.New("no request reached the state machine, so World.Model judged nothing: send one to a leader and stabilize, or remove Model")
 	case w.lacksRetries(r, expected):
 		return errors.New("the script's bug shows in a retried request, which is not checked: set World.Retries")
 	case w.Machine != nil && w.State == nil && strings.Contains(text, statePhrase):

@@ -199,3 +199,25 @@ func TestFieldsThatNeedAMachineFailWithoutOne(t *testing.T) {
 		require.Contains(t, againErrors(t, w, singleLeader), "set World.Machine")
 	}
 }
+
+func TestNeverNeedsRetriesForExactlyOnce(t *testing.T) {
+	t.Parallel()
+	test := &listener{T: t}
+	find.Never(test, lockWorld("no sessions"), 2, "violated(Exactly Once) > 0")
+	require.Contains(t, test.errors, "can't be checked: set World.Retries")
+}
+
+func TestNeverAgainFailsIfTheModelHadNothingToJudge(t *testing.T) {
+	t.Parallel()
+	const leaderless = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\npropose 1 count\nstabilize\n"
+	w := lockWorld("", withModel)
+	for _, ending := range []string{"expect not safe\n", "expect violated(Linearizability) > 0\nexpect not safe\n"} {
+		require.Contains(t, againErrors(t, w, leaderless+ending), "no request reached the state machine")
+	}
+	find.NeverAgain(t, w, leaderless+"expect violated(Election Safety) > 0\nexpect not safe\n")
+}
+
+func TestANodeThatJoinsLaterDoesNotKeepARunFromBeingJudged(t *testing.T) {
+	t.Parallel()
+	find.NeverAgain(t, find.Usual(), singleLeader+"add-nodes 1\nstabilize\nexpect not S2.up\n")
+}

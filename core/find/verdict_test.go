@@ -22,16 +22,16 @@ func TestAConditionMustNameOnlyPropertiesThatTheWorldChecks(t *testing.T) {
 		world             find.World
 		property, missing string
 	}{
-		"no model":                   {lockWorld(""), "Linearizability", "World.Model"},
-		"a model":                    {lockWorld("", withModel), "Linearizability", ""},
-		"the built-in model":         {find.Usual(), "Linearizability", ""},
-		"the store as Machine":       {lockWorld("", withKV, func(w *find.World) { w.Requests = nil }), "Linearizability", ""},
-		"no machine to restore":      {lockWorld("", withoutMachine), "Snapshot Restore", "World.Machine"},
-		"no machine to compare":      {lockWorld("", withoutMachine), "Determinism", "World.Machine"},
-		"a machine":                  {lockWorld(""), "Snapshot Restore", ""},
-		"no checks of single steps":  {lockWorld("", withoutSteps), stepRule, "check-steps=true, or World.Config.CheckSteps"},
-		"checks of single steps":     {lockWorld(""), stepRule, ""},
-		"a property checked in part": {lockWorld(""), "Exactly Once", ""},
+		"no model":                  {lockWorld(""), "Linearizability", "World.Model"},
+		"a model":                   {lockWorld("", withModel), "Linearizability", ""},
+		"the built-in model":        {find.Usual(), "Linearizability", ""},
+		"the store as Machine":      {lockWorld("", withKV, func(w *find.World) { w.Requests = nil }), "Linearizability", ""},
+		"no machine to restore":     {lockWorld("", withoutMachine), "Snapshot Restore", "World.Machine"},
+		"no machine to compare":     {lockWorld("", withoutMachine), "Determinism", "World.Machine"},
+		"a machine":                 {lockWorld(""), "Snapshot Restore", ""},
+		"no checks of single steps": {lockWorld("", withoutSteps), stepRule, "check-steps=true, or World.Config.CheckSteps"},
+		"checks of single steps":    {lockWorld(""), stepRule, ""},
+		"retries":                   {lockWorld("", withRetries), "Exactly Once", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

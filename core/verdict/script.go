@@ -111,7 +111,7 @@ func (s *Script) checkComplete() error {
 	case s.file.Config.CheckSteps && checker.Mistakes() > 0 && isSafe:
 		return errors.New(condition.StepChecksEnded + "; remove that option, or check-steps")
 	}
-	return s.machine.CheckJudged()
+	return cmp.Or(s.machine.CheckJudged(), s.machine.CheckSnapshotted())
 }
 
 func (s *Script) checker() *check.Checker { return s.runner.History().Observer().(*check.Checker) }
@@ -119,7 +119,12 @@ func (s *Script) checker() *check.Checker { return s.runner.History().Observer()
 // machineChecks connects a script's runner to the checks of the user's own state machine.
 type machineChecks struct{ *Script }
 
-func (m machineChecks) WhyUnchecked(p check.Property) string { return m.machine.WhyUnchecked(p) }
+func (m machineChecks) WhyUnchecked(p check.Property) string {
+	if p == check.ExactlyOnce && !m.machine.Retries && m.machine.HasRepeatedRequest() {
+		return machine.NeedsRetries
+	}
+	return m.machine.WhyUnchecked(p)
+}
 
 func (m machineChecks) Observe() {
 	run := m.runner.History()

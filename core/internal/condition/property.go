@@ -28,12 +28,13 @@ func (s *Situation) whyUnchecked(p check.Property) string {
 	}
 	needsModel := p == check.Linearizability && !s.Past.JudgesAnswers()
 	needsMachine := needsModel || p == check.Determinism || p == check.SnapshotRestore
+	dependsOnMachine := needsMachine || p == check.ExactlyOnce && !s.Past.JudgesAnswers()
 	switch {
 	case p.IsStepRule() && s.Cluster != nil && !s.Cluster.Config().CheckSteps:
 		return "set check-steps=true, or World.Config.CheckSteps in Go"
 	case p.IsStepRule() && s.Past.Mistakes() > 0:
 		return StepChecksEnded + "; remove that option"
-	case needsMachine && s.WhyMachineUnchecked != nil:
+	case dependsOnMachine && s.WhyMachineUnchecked != nil:
 		return s.WhyMachineUnchecked(p)
 	case needsModel:
 		return "use the key-value store, or set World.Machine and World.Model in a Go test"

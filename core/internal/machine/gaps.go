@@ -3,7 +3,11 @@ package machine
 import (
 	"cmp"
 	"errors"
+	"fmt"
 
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
 	"glassraft/core/check"
 )
 
@@ -23,7 +27,7 @@ func (m *Checker) Gaps() Gaps {
 }
 
 // CheckJudged returns an error if Spec.Model or Spec.Retries asks for answers to be judged, and some were not. The error
-// says what to change. After a violation, the answers no longer count.
+// says what to change.
 func (m *Checker) CheckJudged() error {
 	switch {
 	case m == nil:
@@ -34,13 +38,15 @@ func (m *Checker) CheckJudged() error {
 	return cmp.Or(m.judge.stopped, m.lostTrack)
 }
 
-// WhyUnchecked says why a violation of Linearizability, Determinism or Snapshot Restore could have gone unnoticed, or
-// returns "". The checker must not be nil.
+// WhyUnchecked says why a violation of Linearizability, Exactly Once, Determinism or Snapshot Restore could have gone
+// unnoticed, or returns "". Whether Exactly Once needs Spec.Retries is up to the caller. The checker must not be nil.
 func (m *Checker) WhyUnchecked(p check.Property) string {
 	switch err := m.CheckJudged(); {
 	case p == check.Linearizability && !m.hasModel():
 		return "set World.Model or Machine.Model"
-	case p == check.Linearizability && err != nil:
+	case p == check.ExactlyOnce && !m.Retries:
+		return ""
+	case (p == check.Linearizability || p == check.ExactlyOnce) && err != nil:
 		return err.Error()
 	case p == check.SnapshotRestore && m.SnapshotFails() && !m.ended:
 		return "the state machine's Snapshot fails; make it return the state"
@@ -48,6 +54,38 @@ func (m *Checker) WhyUnchecked(p check.Property) string {
 		return `the checks of the state machine ended early, because something else had gone wrong; look for that with "not safe"`
 	}
 	return ""
+}
+
+// NeedsRetries says why violated(Exactly Once) can't be checked without Spec.Retries.
+const NeedsRetries = `set World.Retries or Machine.Retries or, if the state machine has no sessions, ask whether the run is "safe" instead`
+
+// CheckSnapshotted returns an error if Snapshot has failed after every request, so that no snapshot could be checked.
+func (m *Checker) CheckSnapshotted() error {
+	if m == nil || m.ended || m.hasSnapshotted || len(m.log) == 0 {
+		return nil
+	}
+	err := catchPanic(func() error {
+		_, err := m.replay(len(m.log)).Snapshot()
+		return err
+	})
+	return fmt.Errorf("the state machine's Snapshot failed after every request (%v); make it return the state", err)
+}
+
+// noticeUnjudged looks for an answer that comes after the checks have ended, unless its request was applied before.
+func (m *Checker) noticeUnjudged(effects core.Effects) {
+	isCovered := false // the entry that was just applied needs no further judging
+	for _, fx := range effects {
+		switch fx := fx.(type) {
+		case core.Applied:
+			at := m.position(core.Index(fx.Entry.GetIndex()) - 1)
+			isCovered = fx.Entry.GetType() != raftpb.EntryNormal || at < len(m.log) && m.log[at].text == string(fx.Entry.GetData())
+		case core.RequestDone:
+			if fx.Result.Outcome == core.Answered && !isCovered && m.lostTrack == nil {
+				m.loseTrack("requests were answered after a violation or a panic", "end the test there, or run it")
+			}
+			isCovered = false
+		}
+	}
 }
 
 // SnapshotsDiffer reports whether snapshots of the same index differed, and there is no Spec.State to tell whether the

@@ -71,6 +71,7 @@ func (m *Checker) experiment() finding {
 		m.uncompared = m.uncompared || m.State == nil
 		return finding{}
 	}
+	m.hasSnapshotted = true
 	if f := m.addTwin(m.Create(), 0); f.fault != NoFault || position == 1 {
 		return f
 	}
