@@ -22,3 +22,14 @@ func TestRandomFaultsRepairOnlyTheirOwnWhileATestWaits(t *testing.T) {
 	c.Play("run for 4s")
 	c.Play("expect up = 4 and not S5.up")
 }
+
+func TestAPartitionIsTheTestsOwnEvenIfRandomFaultsHadMadeIt(t *testing.T) {
+	t.Parallel()
+	c := clustertest.New(t, 3)
+	c.Play("hostility cruel for=3s seed=11")
+	c.Play("run for 1s")
+	c.Play("expect cut = 4")
+	c.Partition(1)
+	c.Play("run for 5s")
+	c.Play("expect cut = 4")
+}

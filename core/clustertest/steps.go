@@ -82,7 +82,11 @@ func (c *Cluster) Restart(node core.NodeID) {
 // Partition cuts a group of nodes off from all others. It replaces any earlier partition.
 func (c *Cluster) Partition(group ...core.NodeID) {
 	c.t.Helper()
-	c.setLinks(core.Partition{Groups: [][]core.NodeID{group}})
+	partition := core.Partition{Groups: [][]core.NodeID{group}}
+	if !c.setLinks(partition) { // Random faults may have made these cuts, and would repair them. So make them again.
+		c.Heal()
+		c.setLinks(partition)
+	}
 }
 
 // Heal repairs all links that are cut, if any.
@@ -93,11 +97,14 @@ func (c *Cluster) Heal() {
 
 // setLinks is like Do, but doesn't fail if the event changes no link. After random faults, a test can't know which
 // links are cut.
-func (c *Cluster) setLinks(e core.Event) {
+func (c *Cluster) setLinks(e core.Event) (changed bool) {
 	c.t.Helper()
-	if err := c.execute(script.Do{Event: e}).Err; !errors.Is(err, core.ErrNothingNew) {
-		c.finishStep(e, err)
+	err := c.execute(script.Do{Event: e}).Err
+	if errors.Is(err, core.ErrNothingNew) {
+		return false
 	}
+	c.finishStep(e, err)
+	return true
 }
 
 // WaitUntil runs the cluster until condition returns true. For example, pass a handle's Done method. Like every step
