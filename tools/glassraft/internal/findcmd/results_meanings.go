@@ -3,8 +3,11 @@ package findcmd
 import (
 	"fmt"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 
+	"glassraft/core/check"
 	"glassraft/core/script"
 )
 
@@ -27,7 +30,7 @@ func (r shardResults) checkMeanings() error {
 	}
 	const advice = "an earlier release saved this search, in which %q may have had another meaning; start it again with a new file"
 	for _, c := range r.Conditions {
-		if changedCondition.MatchString(c) && !unchangedCondition.MatchString(c) {
+		if changedCondition.MatchString(c) && !unchangedCondition.MatchString(c) || mayBeUnchecked(c, r.World) {
 			return fmt.Errorf(advice, c)
 		}
 	}
@@ -35,4 +38,35 @@ func (r shardResults) checkMeanings() error {
 		return fmt.Errorf(advice, option)
 	}
 	return nil
+}
+
+// These match the text of a find.World.
+var (
+	initialNodes = regexp.MustCompile(`^begin=\[(?:\] nodes=|"add-nodes )(\d+)`)
+	brokenRaft   = regexp.MustCompile(`\b(break|without)=`)
+	// In such a world, it may be that no run's recovery is promised or can be simulated.
+	unusualRecovery = regexp.MustCompile(`^begin=\["|\b(break|without|election-tick|heartbeat-tick)=`)
+)
+
+// mayBeUnchecked reports whether a search in a world may have been unable to check a condition. Releases up to 1.7
+// didn't record that, and said "never".
+func mayBeUnchecked(condition, world string) bool {
+	c, err := script.ParseCondition(condition)
+	if err != nil || c.CheckVaries() != nil {
+		return true
+	}
+	nodes := 0
+	if match := initialNodes.FindStringSubmatch(world); match != nil {
+		nodes, _ = strconv.Atoi(match[1])
+	}
+	isUnchecked := func(p check.Property) bool {
+		switch {
+		case p.IsStepRule():
+			return !strings.Contains(world, "check-steps=true") || brokenRaft.MatchString(world)
+		case p == check.Linearizability:
+			return strings.Contains(world, "machine=appender")
+		}
+		return !slices.Contains(check.Properties(), p)
+	}
+	return int(c.LastNode()) > nodes || slices.ContainsFunc(c.Properties(), isUnchecked) || c.AboutRecovery() && unusualRecovery.MatchString(world)
 }

@@ -45,3 +45,25 @@ func TestASearchWhoseMeaningIsTheSameStillCounts(t *testing.T) {
 	require.Equal(t, cli.StatusOK, status, errs)
 	require.Contains(t, errs, "not recovers: never")
 }
+
+func TestAnOldSearchThatMayHaveTestedNothingMustStartAgain(t *testing.T) {
+	t.Parallel()
+	const (
+		usual = "begin=[] nodes=3 options=[] seed=0 check-steps=true"
+		wiped = `begin=["add-nodes 2 voters=(1,2)" "crash 2" "wipe-disk 2"] nodes=3 options=[] seed=1`
+	)
+	for world, conditions := range map[string]map[string]bool{
+		usual: {
+			"violated(Determinism) > 0": true, "violated(Snapshot Restore) > 0": true, "term < 0": true, "S9.term > 1": true,
+			"violated(One Change) > 0": false, "violated(Linearizability) > 0": false, "S3.term > 1": false, "not recovers": false,
+		},
+		wiped:                       {"not recovers": true, "S3.term > 1": true, "violated(One Change) > 0": true, "S2.term > 1": false, "not safe": false},
+		usual + " machine=appender": {"violated(Linearizability) > 0": true, "violated(Log Matching) > 0": false},
+		usual + " without=one-vote": {"violated(One Change) > 0": true, "violated(Linearizability) > 0": false},
+	} {
+		for condition, mustRestart := range conditions {
+			err := shardResults{World: world, Conditions: []string{condition}}.checkMeanings()
+			require.Equal(t, mustRestart, err != nil, "%s in %s", condition, world)
+		}
+	}
+}
