@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"glassraft/core/challenge"
+	"glassraft/core/script"
 )
 
 // ErrUnsolved means that a challenge's result or solution doesn't reach its goals.
@@ -21,6 +22,15 @@ func Moves(c *challenge.Challenge) (moves []string, stated bool) {
 		}
 	}
 	return c.Solution, c.Solution != nil
+}
+
+// OfChallenge returns the failures of a challenge's own lines, such as a goal with a constant comparison. A result has
+// none, because its player isn't to blame for them.
+func OfChallenge(file *script.File) []Failure {
+	if file.Result() != nil {
+		return nil
+	}
+	return OfCommands(file, nil)
 }
 
 // OfAttempt returns the verdict of an attempt that has played the Moves. moveErr is the error of a move that wasn't

@@ -26,6 +26,9 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 	if err != nil {
 		return nil, err
 	}
+	if failure := p.printFailures(name, verdict.OfChallenge(parsed)); failure != nil {
+		return failure, nil
+	}
 	h, err := history.New(c.Config(), func() core.Observer { return check.New() })
 	if err != nil {
 		return nil, err

@@ -2,6 +2,7 @@ package playcmd_test
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -131,6 +132,9 @@ func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
 		noQuorum  = "propose-conf-change 1 v4 v5 v6 v7"
 		challenge = "challenge Elect S2.\nreach S2 leads | leader = S2\nallow campaign any\nallow deliver any\nsolution\n  campaign 2\n"
 	)
+	solvedWith := func(lines string) string {
+		return strings.Replace(challenge, "solution", lines+"\nsolution", 1) + "  deliver 2>3\n  deliver 3>2\n"
+	}
 	violation := func(p check.Property, more ...check.Property) func(*clustertest.Cluster) {
 		return func(c *clustertest.Cluster) { c.ExpectViolation(p, more...) }
 	}
@@ -161,12 +165,25 @@ func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
 			machine: func() fsm.StateMachine { return &refuser{} }, commands: "propose 1 count",
 			stated: "expect S1.answer != ok", failure: "rejected every request",
 		},
-		"a recovery that isn't promised":   {commands: noQuorum, condition: "S1.joint and recovers", failure: "recovers can't be checked"},
-		"the negation of that recovery":    {commands: noQuorum, condition: "not recovers", failure: "recovers can't be checked"},
-		"a property that isn't checked":    {commands: "stabilize", condition: "violated(Determinism) = 0", failure: `violated\(Determinism\) can't be checked`},
-		"the negation of that property":    {commands: "stabilize", condition: "not violated(Determinism) = 0", failure: `violated\(Determinism\) can't be checked`},
-		"answers that have no model":       {options: "machine=appender", commands: "stabilize", condition: "violated(Linearizability) = 0", failure: "can't be checked"},
-		"a value that can't be read":       {options: "machine=appender", commands: "stabilize", condition: "not any.value(x) = 1", failure: "needs a method Get"},
+		"a recovery that isn't promised":          {commands: noQuorum, condition: "S1.joint and recovers", failure: "recovers can't be checked"},
+		"the negation of that recovery":           {commands: noQuorum, condition: "not recovers", failure: "recovers can't be checked"},
+		"a property that isn't checked":           {commands: "stabilize", condition: "violated(Determinism) = 0", failure: `violated\(Determinism\) can't be checked`},
+		"the negation of that property":           {commands: "stabilize", condition: "not violated(Determinism) = 0", failure: `violated\(Determinism\) can't be checked`},
+		"answers that have no model":              {options: "machine=appender", commands: "stabilize", condition: "violated(Linearizability) = 0", failure: "can't be checked"},
+		"a value that can't be read":              {options: "machine=appender", commands: "stabilize", condition: "not any.value(x) = 1", failure: "needs a method Get"},
+		"a node that doesn't exist":               {commands: "stabilize", condition: "not S9.role = leader", failure: "there is no S9"},
+		"a comparison with that node":             {commands: "stabilize", condition: "leader != S9", failure: "there is no S9"},
+		"the progress of that node":               {commands: "stabilize", condition: "not S1.match(S9) > 0", failure: "there is no S9"},
+		"a goal about that node":                  {commands: "stabilize", challenge: solvedWith("keep it | not S9.up"), failure: "there is no S9"},
+		"a goal about a node that a move may add": {commands: "stabilize", challenge: solvedWith("keep it | not S4.role = leader\nallow add-nodes 1")},
+		"a goal that is broken before that move": {
+			commands: "stabilize", challenge: solvedWith("keep it | S2.term < 2 and not S4.up\nallow add-nodes 1"), failure: "don't solve the challenge",
+		},
+		"a constant comparison in a goal":  {commands: "stabilize", challenge: solvedWith("keep it | term >= 0"), failure: "can never fail"},
+		"a constant comparison in a setup": {commands: "expect term >= 0", challenge: solvedWith(""), failure: "can never fail"},
+		"a state machine without snapshots": {
+			machine: func() fsm.StateMachine { return &snapshotless{} }, commands: "propose 1 count", failure: "not written yet",
+		},
 		"a comparison that can never fail": {commands: "stabilize", condition: "term >= 0", failure: "can never fail"},
 		"a comparison that can never hold": {commands: "stabilize", condition: "term < 0", failure: "can never hold"},
 	} {
@@ -189,6 +206,25 @@ func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExpectationAcceptsOnlyTheViolationsSoFar(t *testing.T) {
+	t.Parallel()
+	const twoStaleReads = "partition 1 | 2,3;campaign 2;stabilize;propose 2 set x 2;propose 2 set y 2;stabilize;read 1 x;stabilize;expect not safe;read 1 y"
+	for _, way := range []string{"play", "PlayFolder"} {
+		in := input{options: "without=read-majority", commands: twoStaleReads}
+		output, failed := entryPoints[way].ask(t, in)
+		require.True(t, failed, output)
+		require.Contains(t, output, "The read of y")
+		in.condition = "not safe"
+		output, failed = entryPoints[way].ask(t, in)
+		require.False(t, failed, output)
+	}
+}
+
+// snapshotless can't take a snapshot.
+type snapshotless struct{ fsm.Appender }
+
+func (*snapshotless) Snapshot() ([]byte, error) { return nil, errors.New("not written yet") }
 
 // refuser rejects every request.
 type refuser struct{ applied uint64 }
