@@ -53,7 +53,7 @@ func (c *Comparison) diskNotes() (notes []say.Text) {
 	if c.hasAddedBlockingWrites {
 		notes = append(notes, say.Fill("Disk times matter only if writes take time, so both sides run with {option}.", say.Verbatim("blocking-writes=true")))
 	}
-	if slices.ContainsFunc(c.Scripts[:], startsFromEtcd) && slices.ContainsFunc(c.Scripts[:], hasDiskTimes) {
+	if slices.ContainsFunc(c.Scripts[:], hasEtcdSettings) && slices.ContainsFunc(c.Scripts[:], hasDiskTimes) {
 		notes = append(notes, say.Text("The disk times cover only the log’s writes. A real etcd also waits for its database, so a slow disk costs it more."))
 	}
 	return notes

@@ -22,10 +22,11 @@ func TestEtcdsSettingsAreOnlyAStartingPoint(t *testing.T) {
 		"config election-tick=5000 election-tick-top=9999\n" + led:                 "election-tick=5000 election-tick-top=9999 heartbeat-tick=100 prevote=true",
 		"config heartbeat-tick=50 prevote=false\n" + led:                           "election-tick-top=1999 checkquorum=true",
 		"add-nodes 1 voters=(1) election-tick=8000 election-tick-top=8100\n":       "(1) election-tick=8000 election-tick-top=8100\n",
-		led + "link latency-min-us=10000 latency-max-us=20000 loss=1%\n":           "link loss=1%\n",
+		led + "link latency-min-us=10000 latency-max-us=20000 loss=1%\n":           "link loss=1% latency-min-us=10000 latency-max-us=20000\n",
 		parseOnEtcd(t, "config prevote=false\n"+led).String()[len("glassraft 1"):]: "heartbeat-tick=100 checkquorum=true",
 	} {
-		require.Contains(t, parseOnEtcd(t, text).String(), want, text)
+		f := parseOnEtcd(t, text)
+		require.Contains(t, f.Config.String()+"\n"+f.String(), want, text)
 	}
 }
 
@@ -88,12 +89,50 @@ func TestAMajorityOfSlowDisksIsNotHarmless(t *testing.T) {
 func TestOnEtcdsSettingsSlowDisksCoverOnlyTheLog(t *testing.T) {
 	t.Parallel()
 	for text, isSaid := range map[string]bool{
-		"config etcd\n" + busy + "disk $leader 10%\n":                 true,
-		"config etcd write-max-us=90000\n" + busy:                     true,
-		"config etcd\n" + busy:                                        false,
-		"config blocking-writes=true\n" + busy + "disk $leader 10%\n": false,
+		"config etcd\n" + busy + "disk $leader 10%\n":                           true,
+		"config etcd write-max-us=90000\n" + busy:                               true,
+		"config etcd etcd-limits=false write-max-us=90000\n" + busy:             true,
+		"config etcd-limits=true heartbeat-tick=10 write-max-us=90000\n" + busy: false,
+		"config etcd\n" + busy:                                                  false,
+		"config blocking-writes=true\n" + busy + "disk $leader 10%\n":           false,
 	} {
 		warnings := ask(t, text, "nodes=5", compare.Options{Repeats: 2}).Warnings()
 		require.Equal(t, isSaid, strings.Contains(strings.Join(warnings, "\n"), "also waits for its database"), text)
+	}
+}
+
+func TestEtcdsLimitsAloneAreNotEtcdsSettings(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, 1000, parseOnEtcd(t, "config etcd-limits=true heartbeat-tick=10\n"+led).Config.Options.ElectionTick)
+}
+
+func TestAScriptOnEtcdsSettingsIsTheSameWhenReadBack(t *testing.T) {
+	t.Parallel()
+	const version = "glassraft 1\n"
+	for text, changes := range map[string]string{
+		version + "config etcd-limits=false prevote=false\n" + led:       "heartbeat-tick=400",
+		version + "config blocking-writes=false\n" + led:                 "election-tick=500 election-tick-top=1999",
+		version + led + "link loss=1%\n":                                 "latency-min-us=10000 latency-max-us=20000",
+		version + led + "link latency-min-us=100 latency-max-us=20000\n": "write-max-us=90000 loss=1%",
+
+		version + "add-nodes 1 voters=(1) election-tick=600 election-tick-top=1999 prevote=false\n": "checkquorum=false",
+		"add-nodes 1 voters=(1) index=2 prevote=false\n":                                            "inflight=3",
+	} {
+		f, err := script.Parse(text)
+		require.NoError(t, err, text)
+		f, err = compare.OnEtcd(f)
+		require.NoError(t, err, text)
+		f, err = compare.With(f, changes)
+		require.NoError(t, err, text)
+		again, err := script.Parse(f.String())
+		require.NoError(t, err, text)
+		again, err = compare.OnEtcd(again)
+		require.NoError(t, err, text)
+		require.Equal(t, f.Config, again.Config, text)
+		for i, c := range f.Commands {
+			if do, is := c.Action.(script.Do); is {
+				require.Equal(t, do.Event, again.Commands[i].Action.(script.Do).Event, text)
+			}
+		}
 	}
 }

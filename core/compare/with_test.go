@@ -24,7 +24,7 @@ func TestWith(t *testing.T) {
 		{"etcd with another timeout", led, []string{"etcd", "election-tick=500"}, "election-tick=500 election-tick-top=999 heartbeat-tick=100"},
 		{"a lossy link is local too", led + "link loss=5%\n", []string{"etcd"}, "link " + local + " loss=5%\n"},
 		{"a link follows a second change", led + "link loss=5%\n", []string{"etcd", "latency-max-us=9000"}, "link latency-min-us=500 latency-max-us=9000 loss=5%\n"},
-		{"a link keeps its own latency", led + "link latency-min-us=15000\n", []string{"etcd"}, "link latency-min-us=15000\n"},
+		{"a link keeps its own latency", led + "link latency-min-us=15000\n", []string{"etcd"}, "link latency-min-us=15000 latency-max-us=20000\n"},
 		{"a link that ends the loss still does", "config loss=5%\n" + led + "link reorder=1%\n", []string{"loss=20%"}, "link reorder=1%\n"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -38,7 +38,7 @@ func TestWith(t *testing.T) {
 				}
 				require.NoError(t, err)
 			}
-			require.Contains(t, f.String(), test.want)
+			require.Contains(t, f.Config.String()+"\n"+f.String(), test.want)
 		})
 	}
 }

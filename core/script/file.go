@@ -39,8 +39,10 @@ type File struct {
 	// ChoosesWrites reports whether the config line or an add-nodes command sets blocking-writes or async-storage-writes,
 	// even to false. A comparison may otherwise choose.
 	ChoosesWrites bool
-	Commands      []Command
-	Closing       string // the comment after the last command, in the form of Command.Comment
+	// StartsFromEtcd reports whether the config line has the word etcd. Config and Commands already have those settings.
+	StartsFromEtcd bool
+	Commands       []Command
+	Closing        string // the comment after the last command, in the form of Command.Comment
 
 	lines        []string // the script's lines, each with its original line ending
 	commentLines []int    // the indexes of the lines that are comments, in order
@@ -66,6 +68,9 @@ func (f *File) source(c Command) string {
 	text := c.Action.String()
 	if do, is := c.Action.(Do); is && do.options == (core.OptionChanges{}) {
 		text = LineOf(do.Event, f.Config.Options)
+	}
+	if f.StartsFromEtcd {
+		text = f.withOwnSettings(text)
 	}
 	if c.You {
 		return youVerb + " " + text
@@ -125,6 +130,9 @@ func Format(config core.Config, events []core.Event) string {
 func (f *File) String() string {
 	var b strings.Builder
 	header := strings.TrimSuffix(Format(f.Config, nil), "\n") + f.instantWritesSetting() + "\n"
+	if f.StartsFromEtcd {
+		header = fmt.Sprintln(versionVerb, version) + fmt.Sprintln(configVerb, core.Etcd, strings.Join(ChangesFromEtcd(f.Config), " "))
+	}
 	b.WriteString(WithMark(header, f.MarkedMeanings()))
 	for _, c := range f.Commands {
 		b.WriteString(c.Comment)

@@ -9,12 +9,12 @@ import (
 )
 
 // This file implements "config etcd". The parser writes etcd's settings into the configuration, and into each command
-// that would otherwise start from core.BaseConfig. So File.String doesn't need the word.
+// that would otherwise start from core.BaseConfig.
 
 // OnEtcd parses the text of f again, as if its config line had the word etcd.
 func (f *File) OnEtcd() (*File, error) {
 	p := newFileParser(f.Text(), f.encoding)
-	p.file.Meanings, p.onEtcd = f.Meanings, true
+	p.file.Meanings, p.file.StartsFromEtcd = f.Meanings, true
 	p.configureEtcd()
 	if err := p.parseLines(); err != nil {
 		return nil, err
@@ -24,7 +24,7 @@ func (f *File) OnEtcd() (*File, error) {
 
 // configureEtcd gives etcd's values to the settings that no config line has named, if the script is on etcd's settings.
 func (p *fileParser) configureEtcd() {
-	if !p.onEtcd {
+	if !p.file.StartsFromEtcd {
 		return
 	}
 	for _, setting := range missingEtcdSettings(p.settings, core.ConfigNames()) {
@@ -41,12 +41,17 @@ func (p parser) withEtcdSettings(v Verb, line string) string {
 		words = append(words, missingEtcdSettings(words, core.LinkOptionNames())...)
 	case addsNodes && p.addNodesIgnoresConfig() && namesAny(words, core.OptionNames()...):
 		words = append(words, missingEtcdSettings(words, core.OptionNames())...)
-	case addsNodes:
+	case setsNodeOptions(v.Name):
 		words = core.ExpandSettings(words)
 	default:
 		return line
 	}
 	return strings.Join(words, " ")
+}
+
+// setsNodeOptions reports whether a verb takes node options.
+func setsNodeOptions(verb string) bool {
+	return verb == core.KindAddNodes.String()
 }
 
 // missingEtcdSettings returns those of etcd's settings that have a legal name, and that the words don't set themselves.

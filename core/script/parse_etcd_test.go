@@ -28,10 +28,11 @@ func TestAScriptsOwnSettingsOverrideEtcds(t *testing.T) {
 	} {
 		f, err := script.Parse("glassraft 1\n" + text + "\n")
 		require.NoError(t, err, text)
-		require.Contains(t, f.String(), want, text)
+		require.Contains(t, f.Config.String()+"\n"+f.String(), want, text)
 		again, err := script.Parse(f.String())
 		require.NoError(t, err, text)
 		require.Equal(t, f.String(), again.String(), text)
+		require.Equal(t, f.Config, again.Config, text)
 	}
 }
 

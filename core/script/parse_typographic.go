@@ -51,8 +51,8 @@ func (p *fileParser) diagnoseTypography(start int, err error) error {
 // state, and how many lines it takes. It leaves the parser unchanged.
 func (p *fileParser) tryStatement(lines []string) (end int, valid bool) {
 	again := fileParser{
-		file:  &File{Config: p.file.Config, Interaction: p.file.Interaction, Commands: p.file.Commands},
-		lines: lines, started: p.started, settings: slices.Clone(p.settings), onEtcd: p.onEtcd, step: p.step,
+		file:  &File{Config: p.file.Config, Interaction: p.file.Interaction, StartsFromEtcd: p.file.StartsFromEtcd, Commands: p.file.Commands},
+		lines: lines, started: p.started, settings: slices.Clone(p.settings), step: p.step,
 	}
 	err := again.parseStatement()
 	return again.at, err == nil
