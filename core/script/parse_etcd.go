@@ -33,7 +33,8 @@ func (p *fileParser) configureEtcd() {
 	}
 }
 
-// withEtcdSettings returns a command of a script that is on etcd's settings, with those that the command needs.
+// withEtcdSettings rewrites a command of a script that starts from etcd's settings. It adds those settings to a command
+// that would otherwise use the defaults, and adds election-tick-top to one that names only election-tick.
 func (p parser) withEtcdSettings(v Verb, line string) string {
 	words := splitWords(line)
 	switch addsNodes := v.Name == core.KindAddNodes.String(); {
@@ -51,7 +52,7 @@ func (p parser) withEtcdSettings(v Verb, line string) string {
 
 // setsNodeOptions reports whether a verb takes node options.
 func setsNodeOptions(verb string) bool {
-	return verb == core.KindAddNodes.String()
+	return verb == core.KindAddNodes.String() || verb == core.KindRestart.String() || verb == core.KindSetOptions.String()
 }
 
 // missingEtcdSettings returns those of etcd's settings that have a legal name, and that the words don't set themselves.
@@ -64,10 +65,18 @@ func missingEtcdSettings(words, legal []string) (missing []string) {
 			missing = append(missing, setting)
 		}
 	}
-	// If the script's shortest latency is beyond a local network's longest, it keeps the longest that it had.
-	longest := slices.IndexFunc(missing, func(setting string) bool { return strings.HasPrefix(setting, "latency-max-us=") })
-	if longest >= 0 && link.LatencyMin > link.LatencyMax {
-		missing[longest] = fmt.Sprintf("latency-max-us=%d", core.BaseConfig().Link.LatencyMax)
+	if link.LatencyMin <= link.LatencyMax {
+		return missing
+	}
+	// If the words set only one latency, and it conflicts with etcd's other one, that one gives way. The maximum goes back
+	// to its default, or to the minimum if that is higher.
+	for i, setting := range missing {
+		switch name, _, _ := strings.Cut(setting, "="); name {
+		case "latency-min-us":
+			missing[i] = fmt.Sprintf("%s=%d", name, link.LatencyMax)
+		case "latency-max-us":
+			missing[i] = fmt.Sprintf("%s=%d", name, max(link.LatencyMin, core.BaseConfig().Link.LatencyMax))
+		}
 	}
 	return missing
 }
