@@ -25,6 +25,13 @@ func (c *Comparison) enableBlockingWrites() (err error) {
 	return nil
 }
 
+// AsPlayed returns two scripts as Run would play them, which may be with blocking writes.
+func AsPlayed(scripts [2]*script.File) ([2]*script.File, error) {
+	c := Comparison{Question: Question{Scripts: scripts}}
+	err := c.enableBlockingWrites()
+	return c.Scripts, err
+}
+
 // hasDiskTimes reports whether a script sets the duration of a write, or changes the speed of a disk.
 func hasDiskTimes(f *script.File) bool {
 	disk, usual := f.Config.Disk, core.BaseConfig().Disk

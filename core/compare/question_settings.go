@@ -47,21 +47,31 @@ func unnamedSettings() []string {
 	return slices.DeleteFunc(slices.Clone(core.ConfigNames()), func(name string) bool { return slices.Contains(named, name) })
 }
 
-// SettingsOfA returns a sentence with the size and the settings of the cluster with which script A starts.
+// SettingsOfA returns a sentence with the size and the settings of the cluster with which script A starts. If it has
+// etcd's settings, the sentence names them, and lists only the options that differ.
 func SettingsOfA(a *script.File) say.Text {
 	config := StartingConfig(a)
 	var list, others []say.Text
 	if nodes := Nodes(a); nodes > 0 {
 		list = append(list, say.Fill("with {what}", sizeInWords(nodes)))
 	}
+	isOnEtcd, etcd, settings := hasEtcdSettings(a), script.EtcdConfig(), strings.Fields(config.String())
+	if isOnEtcd {
+		list, settings = append(list, say.Text("with etcd’s Raft settings")), script.ChangesFromEtcd(config)
+	}
 	for _, s := range namedSettings {
 		isInEffect := s.names[0] != "write-min-us" || config.Options.WritesTakeTime()
-		if value := s.value(config); value != "" && isInEffect {
+		isPreset := isOnEtcd && slices.Contains(core.OptionNames(), s.names[0])
+		switch value := s.value(config); {
+		case !isInEffect, isPreset && value == s.value(etcd):
+		case isPreset && value == "":
+			list = append(list, say.Fill("without {what}", s.value(etcd)))
+		case value != "":
 			list = append(list, say.Fill(cmp.Or(s.template, "with {what}"), value))
 		}
 	}
 	for _, name := range unnamedSettings() {
-		if setting := written(config, name); setting != "" {
+		if setting := written(settings, name); setting != "" {
 			others = append(others, setting)
 		}
 	}
@@ -82,16 +92,16 @@ func settingDifferences(configs [2]core.Config) (list []difference) {
 		}
 	}
 	for _, name := range unnamedSettings() {
-		if a, b := written(configs[A], name), written(configs[B], name); a != b {
+		if a, b := written(strings.Fields(configs[A].String()), name), written(strings.Fields(configs[B].String()), name); a != b {
 			list = append(list, either(a, b))
 		}
 	}
 	return list
 }
 
-// written returns a setting as the config line has it, or "" if it is left out there.
-func written(config core.Config, name string) say.Text {
-	for setting := range strings.FieldsSeq(config.String()) {
+// written quotes the setting with the given name, or returns "" if the list doesn't have it.
+func written(settings []string, name string) say.Text {
+	for _, setting := range settings {
 		if strings.HasPrefix(setting, name+"=") {
 			return quoted([]string{setting})
 		}
