@@ -39,13 +39,17 @@ func (c *Comparison) OutageRule() say.Text {
 		return ""
 	}
 	var timeouts [2]say.Text
+	hasRange := false
 	for side, f := range c.Scripts {
-		shortest, _ := ClientTimeouts(f)
-		timeouts[side] = timeRange(shortest, shortest)
+		shortest, longest := ClientTimeouts(f)
+		timeouts[side], hasRange = timeRange(shortest, longest), hasRange || shortest < longest
 	}
 	timeout := timeouts[A]
 	if names := c.Names(); timeouts[A] != timeouts[B] {
 		timeout = say.List([]say.Text{say.Fill("{value} {side}", timeouts[A], names[A]), say.Fill("{value} {side}", timeouts[B], names[B])})
+	}
+	if hasRange {
+		return say.Fill("Clients retry after a timeout of {time}. Any wait longer than the shortest timeout counts as an outage, and so does any wait without a working leader.", timeout)
 	}
 	return say.Fill("Clients retry after a timeout of {time}. Any longer wait counts as an outage, and so does any wait without a working leader.", timeout)
 }

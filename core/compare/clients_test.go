@@ -13,7 +13,7 @@ func TestAnAnswerNamesTheClientsTimeoutIfItMeasuresTheWriteOutage(t *testing.T) 
 	const patient = led + "add-clients 1 timeout-us=7000000\n"
 	require.Contains(t, ask(t, patient, "prevote=true", few).OutageRule(), "a timeout of 7000 ms.")
 	require.Regexp(t, "of 500 ms with .* and 7000 ms with ", between(t, led+"add-clients 1\n", patient).OutageRule())
-	require.Contains(t, ask(t, patient+"add-clients 1\n", "prevote=true", few).OutageRule(), "of 500 ms.", "the shortest one decides")
+	require.Contains(t, ask(t, patient+"add-clients 1\n", "prevote=true", few).OutageRule(), "of 500 to 7000 ms. Any wait longer than the shortest timeout")
 	require.Empty(t, ask(t, led, "prevote=true", few).OutageRule())
 }
 
