@@ -73,7 +73,7 @@ func (r *round) finish(repeat Repeat, err error) {
 	switch {
 	case err != nil:
 		r.err = cmp.Or(r.err, err)
-	case p.workers > 1 && (repeat.Sides[A].isFull || repeat.Sides[B].isFull):
+	case p.workers > 1 && (repeat.Sides[A].ranOutOfMemory || repeat.Sides[B].ranOutOfMemory):
 		r.isCrowded = true
 	default:
 		r.finished[repeat.Number] = repeat

@@ -15,7 +15,7 @@ func TestARepeatThatRunsOutOfMemoryBesideOthersIsPlayedAgain(t *testing.T) {
 		p := pool{workers: workers}
 		p.play = func(number int) (Repeat, error) {
 			r := Repeat{Number: number}
-			r.Sides[number%2].isFull = number == tooLarge || number > 2 && p.workers > 3
+			r.Sides[number%2].ranOutOfMemory = number == tooLarge || number > 2 && p.workers > 3
 			return r, nil
 		}
 		require.NoError(t, p.playUpTo(5))
@@ -25,7 +25,7 @@ func TestARepeatThatRunsOutOfMemoryBesideOthersIsPlayedAgain(t *testing.T) {
 	}
 	alone := play(1)
 	require.Len(t, alone, 10)
-	require.True(t, alone[tooLarge-1].Sides[B].isFull, "a repeat that doesn't fit alone fails")
+	require.True(t, alone[tooLarge-1].Sides[B].ranOutOfMemory, "a repeat that doesn't fit alone fails")
 	for _, workers := range []int{2, 3, 8, 64} {
 		require.Equal(t, alone, play(workers), workers)
 	}
@@ -41,7 +41,7 @@ func TestAPlayerNoticesAFullHistory(t *testing.T) {
 		require.NoError(t, err)
 		if !isInScript {
 			p.playScript(1)
-			require.False(t, p.isFull)
+			require.False(t, p.ranOutOfMemory)
 		}
 		p.runner.History().SetBudget(1)
 		if isInScript {
@@ -49,6 +49,6 @@ func TestAPlayerNoticesAFullHistory(t *testing.T) {
 		} else {
 			p.runFor(LongestTimeout(f))
 		}
-		require.True(t, p.isFull, isInScript)
+		require.True(t, p.ranOutOfMemory, isInScript)
 	}
 }

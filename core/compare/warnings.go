@@ -88,8 +88,8 @@ func (c *Comparison) firstElection(side int) say.Text {
 	return ""
 }
 
-// ignoredDiskTimes warns if the user has left a side's writes instant, although it sets disk times or those of the other
-// side take time.
+// ignoredDiskTimes warns if some of a side's nodes write instantly where that is probably a mistake: the side sets disk
+// times, or writes take time on all nodes of the other side.
 func (c *Comparison) ignoredDiskTimes(side int) say.Text {
 	isInstant := func(o core.Options) bool { return !o.WritesTakeTime() }
 	own, other := c.Scripts[side], c.Scripts[1-side]

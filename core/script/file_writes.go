@@ -6,7 +6,8 @@ import (
 	"glassraft/core"
 )
 
-// This file keeps File.ChoosesWrites, which a configuration alone can't express.
+// This file sets File.ChoosesWrites, and preserves it in File.String. A configuration can't tell whether a script has
+// turned an option off or has never mentioned it.
 
 // NamesKindOfWrites reports whether one of the words sets blocking-writes or async-storage-writes.
 func NamesKindOfWrites(words []string) bool {
@@ -23,12 +24,12 @@ func (p *fileParser) noteChoiceOfWrites(verb, rest string) {
 // instantWritesSetting returns the setting that String must add to the config line, if nothing else in its result would
 // show that the script has chosen its writes.
 func (f *File) instantWritesSetting() string {
-	addsSlowNodes := func(c Command) bool {
+	addsNodesWithTimedWrites := func(c Command) bool {
 		do, _ := c.Action.(Do)
 		e, _ := do.Event.(core.AddNodes)
 		return e.Options != nil && e.Options.WritesTakeTime()
 	}
-	if !f.ChoosesWrites || f.Config.Options.WritesTakeTime() || slices.ContainsFunc(f.Commands, addsSlowNodes) {
+	if !f.ChoosesWrites || f.Config.Options.WritesTakeTime() || slices.ContainsFunc(f.Commands, addsNodesWithTimedWrites) {
 		return ""
 	}
 	return " blocking-writes=false"
