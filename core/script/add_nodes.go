@@ -65,7 +65,9 @@ func (a Do) String() string {
 // LineOf returns the line of a script that causes an event in a cluster with the given core.Cluster.Options.
 func LineOf(e core.Event, cluster core.Options) string {
 	if add, adds := e.(core.AddNodes); adds && add.Options != nil {
-		return Do{e, add.Options.ChangesFrom(cluster)}.String()
+		if changes := add.Options.ChangesFrom(cluster); changes.String() != "" {
+			return Do{e, changes}.String()
+		}
 	}
 	return e.String()
 }
