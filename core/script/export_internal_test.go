@@ -30,10 +30,22 @@ func (r *Runner) DivideOutputLimits(by int) {
 // Events returns the events of the script's Do commands, without running them.
 func (f *File) Events() []core.Event {
 	var events []core.Event
+	options := f.Config.Options
 	for _, c := range f.Commands {
-		if do, ok := c.Action.(Do); ok {
-			events = append(events, do.Event)
+		do, ok := c.Action.(Do)
+		if !ok {
+			continue
 		}
+		switch e := do.Event.(type) {
+		case core.SetOptions:
+			options = e.Options.Of(options)
+		case core.AddNodes: // Like Do.EventIn, add to the options that the cluster has by then.
+			if do.options != (core.OptionChanges{}) && !f.Interaction {
+				e.Options = new(do.options.Of(options))
+				do.Event = e
+			}
+		}
+		events = append(events, do.Event)
 	}
 	return events
 }
