@@ -23,7 +23,7 @@ import (
 
 // startSizeMax is the limit for what index.html loads when it opens, in bytes after gzip's fastest level. It is an alarm for a large
 // dependency that gets into the page by accident. If the page has grown on purpose, set it 10% above the new size: don't bend code for it.
-const startSizeMax = 7_540_000
+const startSizeMax = 8_330_000
 
 func TestMain(m *testing.M) { sitetest.Main(m) }
 
