@@ -21,6 +21,7 @@ const (
 	Unknown          CauseKind = iota // a leader worked, and no fault explains the wait
 	NoLeader                          // no leader has worked yet
 	Crashed                           // the leader crashed
+	PowerCut                          // all nodes crashed at once
 	Panicked                          // the leader panicked
 	Stopped                           // the leader stopped cleanly, without a handover
 	ShutDown                          // the leader handed over, and then stopped cleanly
@@ -33,6 +34,7 @@ const (
 	SteppedDown                       // the leader hadn't heard from a majority in time (CheckQuorum)
 	Deposed                           // another node started an election
 	DeposedOnReturn                   // a node raised its term while it was cut off, and came back
+	LaterTerm                         // the leader was deposed by a term whose candidate is no longer known
 	LeaderDiskHung                    // the leader's disk hung
 	DisksHung                         // the leader had no majority without followers whose disks hung
 	LeaderDiskSlow                    // the leader's disk was slow
@@ -43,8 +45,8 @@ const (
 
 // Text returns the cause as a clause, such as "S1 crashed".
 func (c Cause) Text() say.Text {
-	namesMajority := c.Kind == NoMajority || c.Kind == DisksHung
-	if c.LackedMajority && !namesMajority {
+	impliesIt := c.Kind == NoMajority || c.Kind == DisksHung || c.Kind == PowerCut
+	if c.LackedMajority && !impliesIt {
 		// Translators: {cause} is a clause such as "S1 crashed".
 		return say.Fill("{cause}, and no node could reach a majority", c.kindText())
 	}
@@ -57,6 +59,8 @@ func (c Cause) kindText() say.Text {
 		return "there was no working leader"
 	case Crashed:
 		return say.Fill("{node} crashed", c.Leader)
+	case PowerCut:
+		return "the power was cut"
 	case Panicked:
 		return say.Fill("{node} panicked", c.Leader)
 	case Stopped:
@@ -81,6 +85,8 @@ func (c Cause) kindText() say.Text {
 		return say.Fill("{node} started an election, which deposed {leader}", c.Other, c.Leader)
 	case DeposedOnReturn:
 		return say.Fill("{node} came back with a higher term, which deposed {leader}", c.Other, c.Leader)
+	case LaterTerm:
+		return say.Fill("a later term deposed {leader}", c.Leader)
 	case LeaderDiskHung:
 		return say.Fill("{node}’s disk hung", c.Leader)
 	case DisksHung:

@@ -1,43 +1,77 @@
 package availability
 
 import (
-	"math"
-
-	"go.etcd.io/raft/v3/raftpb"
+	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/ledger"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 )
 
 // write is an element of an immutable list of answered writes.
 type write struct {
-	id   core.LogID
-	text string
-	rest *write
+	// entries holds the entry that was answered, and then any copies from retries and duplicated messages.
+	entries []ledger.Entry
+	text    string
+	rest    *write
 }
 
 // survivors holds the answered writes that every later leader has had.
 type survivors struct {
-	last    *write
-	highest *write // the one with the highest index
+	last     *write
+	highest  *write // the one whose answered entry has the highest index
+	machines machines
 }
 
-// add takes note of an answered write, and reports whether it is lost already.
-func (s *survivors) add(c *core.Cluster, w write) (isLost bool) {
+// observe returns the number of writes that an event shows to be lost.
+func (s *survivors) observe(c *core.Cluster, effects core.Effects, l *ledger.Ledger) (lost int) {
+	if !c.IsSound() {
+		s.machines.observe(effects)
+	}
+	checksAll := false
+	for _, fx := range effects {
+		switch fx := fx.(type) {
+		case core.RequestDone:
+			if fx.Result.Outcome == core.Answered {
+				lost += s.add(c, l, l.Attempt(fx.Handle))
+			}
+		case core.StateChanged:
+			checksAll = checksAll || fx.After.Role == core.Leader && fx.Before.Role != core.Leader
+		case core.DiskWiped, core.DiskRestored: // A lower term on a disk can revive a leader that was superseded.
+			checksAll = true
+		}
+	}
 	for _, n := range c.Nodes() {
-		if n.IsLeader() && !w.isAt(n) && !isSuperseded(c, n) {
-			return true
+		if checksAll && n.IsLeader() && !isSuperseded(c, n) {
+			lost += s.check(c, n)
+		}
+	}
+	return lost
+}
+
+// add takes note of an answered request. It returns 1 for a write that is lost already, and otherwise 0.
+func (s *survivors) add(c *core.Cluster, l *ledger.Ledger, a ledger.Attempt) (lost int) {
+	if a.Kind != core.KindPropose {
+		return 0
+	}
+	w := write{text: a.Text}
+	for _, sibling := range l.Siblings(a) {
+		w.entries = append(w.entries, sibling.Entries...)
+	}
+	for _, n := range c.Nodes() {
+		if n.IsLeader() && !s.holdingsOf(n).has(&w) && !isSuperseded(c, n) {
+			return 1
 		}
 	}
 	s.keep(w)
-	return false
+	return 0
 }
 
 func (s *survivors) keep(w write) {
 	w.rest = s.last
 	s.last = &w
-	if s.highest == nil || w.id.Index > s.highest.id.Index {
+	if s.highest == nil || w.entries[0].Index > s.highest.entries[0].Index {
 		s.highest = &w
 	}
 }
@@ -45,49 +79,52 @@ func (s *survivors) keep(w write) {
 // check removes the writes that a leader lacks, and returns their number. In a sound run, it takes constant time, because a
 // log with the highest entry has all the others (Log Matching).
 func (s *survivors) check(c *core.Cluster, leader *core.Node) (lost int) {
-	if s.last == nil || isSuperseded(c, leader) || c.IsSound() && s.highest.isAt(leader) {
+	holdings := s.holdingsOf(leader)
+	if s.last == nil || c.IsSound() && holdings.hasEntry(s.highest.entries[0], s.highest.text) {
 		return 0
 	}
-	var kept survivors
+	var kept []*write
 	for w := s.last; w != nil; w = w.rest {
-		if !w.isAt(leader) {
+		if holdings.has(w) {
+			kept = append(kept, w)
+		} else {
 			lost++
 		}
 	}
-	if lost == 0 { // Sharing the list saves memory.
-		return 0
-	}
-	for w := s.last; w != nil; w = w.rest {
-		if w.isAt(leader) {
-			kept.keep(*w)
+	if lost > 0 {
+		s.last, s.highest = nil, nil
+		for _, w := range slices.Backward(kept) {
+			s.keep(*w)
 		}
 	}
-	*s = kept
 	return lost
 }
 
-// isAt reports whether a node has the write's entry, or a snapshot that includes it.
-func (w *write) isAt(n *core.Node) bool {
-	if purged, _ := n.Disk().LogState(); w.id.Index <= purged.Index {
-		return w.id.Term <= purged.Term
-	}
-	e := entryAt(n, uint64(w.id.Index))
-	return core.Term(e.GetTerm()) == w.id.Term && string(e.GetData()) == w.text
+// holdings is a leader's log and snapshot.
+type holdings struct {
+	leader  *core.Node
+	applied appliedIndex
 }
 
-// entryAt returns an entry of raft's own log, or nil.
-func entryAt(n *core.Node, index uint64) *raftpb.Entry {
-	if unsaved := n.Unsaved(); len(unsaved) > 0 && index >= unsaved[0].GetIndex() {
-		if at := index - unsaved[0].GetIndex(); at < uint64(len(unsaved)) {
-			return unsaved[at]
-		}
-		return nil
+func (s *survivors) holdingsOf(leader *core.Node) *holdings {
+	return &holdings{leader, appliedIndex{unread: s.machines.current[leader.ID()]}}
+}
+
+// has reports whether the leader has an entry of the write, or a snapshot that includes one.
+func (h *holdings) has(w *write) bool {
+	return slices.ContainsFunc(w.entries, func(e ledger.Entry) bool { return h.hasEntry(e, w.text) })
+}
+
+func (h *holdings) hasEntry(e ledger.Entry, text string) bool {
+	purged, _ := h.leader.Disk().LogState()
+	if e.Index > purged.Index {
+		return e.IsInLog(h.leader)
 	}
-	entries, err := n.Disk().SharedEntries(index, index+1, math.MaxUint64)
-	if err != nil || len(entries) == 0 {
-		return nil
+	if own := h.applied.at(e.Index); own != nil {
+		return core.Term(own.GetTerm()) == e.Term && string(own.GetData()) == text
 	}
-	return entries[0]
+	// By Log Matching, the snapshot is of the log of its term's leader. If that term is later, the leader was checked.
+	return e.Applied && e.Term <= purged.Term
 }
 
 // isSuperseded reports whether so many of a leader's voters are in a later term that it can never commit. Votes can arrive
