@@ -1,9 +1,6 @@
 package vdom
 
-import (
-	"fmt"
-	"unicode/utf8"
-)
+import "encoding/json/jsontext"
 
 // patchWriter writes the operations of a patch as JSON.
 type patchWriter struct {
@@ -61,31 +58,6 @@ func (w *patchWriter) beginOp() {
 
 // appendJSONString appends a text as a JSON string. Invalid UTF-8 becomes U+FFFD, as in the browser.
 func appendJSONString(out []byte, text string) []byte {
-	out = append(out, '"')
-	copied := 0 // everything before this index has been written
-	for i := 0; i < len(text); {
-		c := text[i]
-		if c >= utf8.RuneSelf {
-			r, size := utf8.DecodeRuneInString(text[i:])
-			if r == utf8.RuneError && size == 1 {
-				out = append(append(out, text[copied:i]...), "\ufffd"...)
-				copied = i + 1
-			}
-			i += size
-			continue
-		}
-		if c < ' ' || c == '"' || c == '\\' {
-			out = append(out, text[copied:i]...)
-			switch c {
-			case '"', '\\':
-				out = append(out, '\\', c)
-			default:
-				out = fmt.Appendf(out, `\u%04x`, c)
-			}
-			copied = i + 1
-		}
-		i++
-	}
-	out = append(out, text[copied:]...)
-	return append(out, '"')
+	out, _ = jsontext.AppendQuote(out, text) // The error only reports the invalid UTF-8.
+	return out
 }
