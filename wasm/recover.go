@@ -40,7 +40,7 @@ func (p *page) guard(do func()) {
 
 // reportIfPanic logs an error of the model if it comes from a recovered panic, and redraws the page.
 func (p *page) reportIfPanic(err error) {
-	if cause := (*transaction.Panic)(nil); errors.As(err, &cause) {
+	if cause, is := errors.AsType[*transaction.Panic](err); is {
 		logError(cause)
 		p.requestFrame()
 	}
@@ -49,7 +49,7 @@ func (p *page) reportIfPanic(err error) {
 // logError writes an error to the console, with the stack if it comes from a panic.
 func logError(err error) {
 	text := "glassraft: " + err.Error()
-	if caught := (*transaction.Panic)(nil); errors.As(err, &caught) {
+	if caught, is := errors.AsType[*transaction.Panic](err); is {
 		text += "\n" + caught.Stack
 	}
 	js.Global().Get("console").Call("error", text)

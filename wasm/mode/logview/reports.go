@@ -39,8 +39,8 @@ func (m *Reports) labelClusters() {
 	for i := range m.accounts {
 		of := Reports{accounts: m.accounts[i : i+1]}
 		clock := of.Clock(of.MainIncident())
-		if end := strings.LastIndexByte(clock, ':'); end > 0 && !slices.Contains(m.labels, clock[:end]) {
-			clock = clock[:end]
+		if minute, _, hasSeconds := strings.CutLast(clock, ":"); hasSeconds && !slices.Contains(m.labels, minute) {
+			clock = minute
 		}
 		if clock == "" || slices.Contains(m.labels, clock) {
 			clock = say.Fill("Cluster {number}", i+1)

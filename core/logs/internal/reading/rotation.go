@@ -16,11 +16,10 @@ const rotationSuffix = "-2026-12-18T16-06-05.000"
 // names such as etcd.log.1.gz, etcd.log-20261218 and 0.log.20261218-160605, and the number that is added to a duplicate
 // name, as in "etcd.log (2)".
 func RotationGroup(name string) string {
-	end := strings.LastIndex(name, ".log")
-	if end < 0 || strings.Trim(name[end+len(".log"):], "0123456789-.bgz ()") != "" {
+	stem, suffix, isLog := strings.CutLast(name, ".log")
+	if !isLog || strings.Trim(suffix, "0123456789-.bgz ()") != "" {
 		return name
 	}
-	stem := name[:end]
 	if i := len(stem) - len(rotationSuffix); i > 0 && stem[i] == '-' && strings.Trim(stem[i:], "0123456789-.") == "T" {
 		stem = stem[:i]
 	}

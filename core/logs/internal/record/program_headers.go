@@ -98,9 +98,9 @@ func parseFabricHeader(at timestamp, b []byte) header {
 		_, rest = cutWord(rest)
 		h.level, h.rest = parseLevel(level), skipBlanks(rest)
 	}
-	if i := bytes.LastIndex(h.rest, []byte(" channel=")); i >= 0 {
-		h.group, _ = cutWord(h.rest[i+len(" channel="):])
-		h.rest = h.rest[:i]
+	if rest, channel, found := bytes.CutLast(h.rest, []byte(" channel=")); found {
+		h.group, _ = cutWord(channel)
+		h.rest = rest
 	}
 	return h
 }

@@ -76,7 +76,7 @@ func (p playCommand) playWithBuildTag(ctx context.Context, name string) error {
 	if ctx.Err() != nil {
 		return fmt.Errorf("%s: %w", name, cli.ErrInterrupted)
 	}
-	if failed := (*exec.ExitError)(nil); errors.As(err, &failed) && failed.ExitCode() == cli.StatusFailed {
+	if failed, is := errors.AsType[*exec.ExitError](err); is && failed.ExitCode() == cli.StatusFailed {
 		return cli.ErrReported
 	}
 	return err
