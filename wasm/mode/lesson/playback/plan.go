@@ -89,7 +89,8 @@ type eventClass struct {
 
 // findGaps fills p.flights, and returns the gaps that give important events enough time. Among messages and disk
 // writes, only the first of each eventClass is important, because the viewer has then seen what the others look like.
-// Heartbeats are important only if no other messages arrive.
+// Heartbeats are important only if no other messages arrive. While simulated clients are at work, replication and
+// replies are routine, so that time passes evenly.
 func (p *Model) findGaps(run *history.History) (gaps []gap) {
 	p.flights = map[core.MsgID]flight{}
 	marks := make([]history.Mark, len(p.keyframes))
@@ -98,8 +99,12 @@ func (p *Model) findGaps(run *history.History) (gaps []gap) {
 		marks[i+1] = run.Mark(p.keyframes[i+1].event)
 		onlyHeartbeats = onlyHeartbeats && (!isNetworkDelivery(marks[i+1]) || isHeartbeat(marks[i+1]))
 	}
+	hasClients := slices.ContainsFunc(marks[1:], func(m history.Mark) bool { return m.Kind == core.KindClientAct })
 	startDepth, lastArrival, seen := run.Depth(p.keyframes[0].event), 0, map[eventClass]bool{}
 	for i, m := range marks {
+		if hasClients {
+			marks[i].Milestones &^= history.RequestDone
+		}
 		if i > 1 && marks[i-1].IsTurningPoint() {
 			gaps = append(gaps, gap{i - 1, i, turningPointMs})
 		}
@@ -107,7 +112,7 @@ func (p *Model) findGaps(run *history.History) (gaps []gap) {
 		switch {
 		case m.Kind == core.KindAppendThread:
 			class = eventClass{from: m.Node, to: m.Node}
-			if !seen[class] {
+			if !seen[class] && !hasClients {
 				gaps = append(gaps, gap{i - 1, i, writeMs})
 			}
 		case !isNetworkDelivery(m):
@@ -116,7 +121,7 @@ func (p *Model) findGaps(run *history.History) (gaps []gap) {
 			trip := flight{
 				sent:        max(m.SentDepth-startDepth, 0),
 				arrived:     i,
-				unimportant: seen[class] || isHeartbeat(m) && !onlyHeartbeats,
+				unimportant: seen[class] || isHeartbeat(m) && !onlyHeartbeats || hasClients && isReplication(m),
 			}
 			p.flights[m.Message] = trip
 			if trip.unimportant {
@@ -135,6 +140,10 @@ func isNetworkDelivery(m history.Mark) bool { return m.Kind == core.KindDeliver 
 
 func isHeartbeat(m history.Mark) bool {
 	return m.MsgType == raftpb.MsgHeartbeat || m.MsgType == raftpb.MsgHeartbeatResp
+}
+
+func isReplication(m history.Mark) bool {
+	return isHeartbeat(m) || m.MsgType == raftpb.MsgProp || m.MsgType == raftpb.MsgApp || m.MsgType == raftpb.MsgAppResp
 }
 
 // schedule sets when each keyframe begins.
