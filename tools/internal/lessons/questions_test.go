@@ -149,6 +149,15 @@ func TestTypedQuestionsFindTheirAnswersFirst(t *testing.T) {
 		{"what is a witness?", "witness", "no such role"},
 		{"arbiter", "witness", "no such role"},
 		{"tie-breaker", "witness", "no such role"},
+		{"does a term have a fixed length", "term", "no time limit"},
+		{"can a leader stay leader forever", "term", "no time limit"},
+		{"when does a term end", "term", "no time limit"},
+		{"rolling restart", "rolling-restart", "one node at a time"},
+		{"how do I upgrade all nodes", "rolling-restart", "one node at a time"},
+		{"graceful", "maintenance", "Transfer leadership"},
+		{"graceful shutdown", "maintenance", "Transfer leadership"},
+		{"downtime", "downtime", "election timeout"},
+		{"is there downtime when a follower crashes", "downtime", "election timeout"},
 	} {
 		t.Run(row.query, func(t *testing.T) {
 			found := index.Search(row.query)
