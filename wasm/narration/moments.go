@@ -56,9 +56,10 @@ func (c *Moments) Add(h *history.History, before, after *view.Frame) *Moment {
 func (c *Moments) load(h *history.History, events ...history.EventID) (map[history.EventID]*Moment, error) {
 	home, loaded := h.At(), map[history.EventID]*Moment{}
 	var frame *view.Frame // Each new frame reuses the unchanged parts of this one.
-	for _, m := range c.ring {
+	for i := range c.ring {
+		m := c.ring[(c.next+i)%len(c.ring)] // Oldest first: after a fast run, only the newest frame is still similar.
 		if m == nil {
-			break
+			continue
 		}
 		frame = m.After
 		if slices.Contains(events, m.id) && m.fingerprint == h.Fingerprint(m.id) {

@@ -113,8 +113,8 @@ func TestALatePictureEndsAfterOneEvent(t *testing.T) {
 	s.Play()
 	require.NoError(t, s.Animate(100, false, func() bool { return true }))
 	require.Equal(t, 2, s.Frame.Event)
-	require.NoError(t, s.Animate(100, false, func() bool { return false }))
-	require.Equal(t, 42, s.Frame.Event)
+	require.NoError(t, s.Animate(100, false, pagetest.LateAfter(500)))
+	require.Equal(t, 502, s.Frame.Event)
 }
 
 func TestTheClockStaysBetweenTwoEvents(t *testing.T) {

@@ -133,7 +133,25 @@ const AnimationFrameMs = 16
 
 // Animate simulates an animation frame that comes elapsedMs after the previous one.
 func Animate(t require.TestingT, m *app.Model, elapsedMs float64) {
-	require.NoError(t, m.Update(app.Animate{ElapsedMs: elapsedMs}))
+	require.NoError(t, m.Update(AnimationFrame(m, elapsedMs)))
+}
+
+// AnimationFrame returns the message that Animate sends. Above real time, one frame could cover minutes of the run, so it
+// gets a time budget that lasts for a few events.
+func AnimationFrame(m *app.Model, elapsedMs float64) app.Animate {
+	const realTime, eventsMax = 1000, 40
+	if session.Speeds[m.Session.Speed] <= realTime {
+		return app.Animate{ElapsedMs: elapsedMs}
+	}
+	return app.Animate{ElapsedMs: elapsedMs, Late: LateAfter(eventsMax)}
+}
+
+// LateAfter returns a time budget that is used up after a number of events.
+func LateAfter(events int) func() bool {
+	return func() bool {
+		events--
+		return events <= 0
+	}
 }
 
 // Settle runs animation frames until nothing on the page is moving.
