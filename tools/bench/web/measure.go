@@ -41,6 +41,7 @@ var measurements = []measurement{
 			lines.push(byID("stop-headline").textContent + " after " + (performance.now() - began).toFixed(0) + " ms");
 		}
 		return lines.join("\n");`},
+	{name: "steady clients", skipInComparison: true, script: steadyClientsJS},
 	{name: "a jump in 10,000 events", script: `
 		glassraft.load(busy(5) + "add-clients 3 operations=0\n");
 		await until(10000, 60000);

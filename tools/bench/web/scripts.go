@@ -163,3 +163,48 @@ save.dataset.arg = "run";
 for (let i = 0; i < 3; i++) times.push(await painted(() => save.click()));
 return describeTimes("after " + glassraft.frame().total + " events", times) + ", with " + megabytes().toFixed(0) + " MB of memory";
 `
+
+// steadyClientsJS plays five nodes after Start clients. It reports how fast simulated time passes, and what a frame
+// costs: the time from the start of the page's callback until the browser has laid out and painted the result.
+const steadyClientsJS = `
+const realTime = 7, asFastAsPossible = 9;
+const requestFrame = requestAnimationFrame;
+const playFiveSeconds = async (speed) => {
+	await setSpeed(speed);
+	const costs = [], from = glassraft.frame().now;
+	globalThis.requestAnimationFrame = (callback) =>
+		requestFrame((now) => {
+			const began = performance.now();
+			callback(now);
+			nextTask().then(() => costs.push(performance.now() - began));
+		});
+	glassraft.play();
+	const began = performance.now();
+	await sleep(5000);
+	const realMs = performance.now() - began;
+	globalThis.requestAnimationFrame = requestFrame;
+	glassraft.pause();
+	const pace = (glassraft.frame().now - from) / 1000 / realMs;
+	return { costs, text: pace.toFixed(2) + " times the clock, " + (1000 * costs.length / realMs).toFixed(0) + " frames a second" };
+};
+
+glassraft.load("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\nrun for 1s log-level=none\n");
+stepBy("stops");
+await shown();
+document.querySelector('[data-act="start-clients"]').click();
+glassraft.pause();
+const lines = [], medians = [];
+for (const events of [10000, 100000]) {
+	while (glassraft.frame().total < events) {
+		glassraft.do("run for 1s log-level=none");
+		await frame();
+	}
+	await sleep(2500); // Autosave catches up with these events.
+	const name = "real time after " + events + " events", played = await playFiveSeconds(realTime);
+	lines.push(name + ": " + played.text + ", " + describeTimes("a frame", played.costs));
+	medians.push(at(played.costs, 0.5));
+}
+lines.push("ratio of the two median frames: " + (medians[1] / medians[0]).toFixed(2));
+lines.push("as fast as possible after that: " + (await playFiveSeconds(asFastAsPossible)).text);
+return lines.join("\n") + ", ending at event " + glassraft.frame().total + " with " + megabytes().toFixed(0) + " MB of memory";
+`
