@@ -126,3 +126,14 @@ func TestARunPlaysUntilItIsFull(t *testing.T) {
 		require.Equal(t, []int{h.Len() - 1, h.Len()}, []int{s.Before.Event, s.Frame.Event})
 	}
 }
+
+func TestRealTimeMakesUpForAShortStall(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, fiveWithLeader)
+	s := playAt(m, 1000)
+	began := s.Clock
+	pagetest.Animate(t, m, 200)
+	require.Equal(t, 200*core.Millisecond, s.Clock-began)
+	pagetest.Animate(t, m, 60_000)
+	require.Less(t, s.Clock-began, 1000*core.Millisecond, "a tab that was hidden doesn't catch up")
+}
