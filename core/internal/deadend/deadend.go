@@ -2,6 +2,7 @@ package deadend
 
 import (
 	"glassraft/core"
+	"glassraft/core/internal/ledger"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 )
@@ -49,10 +50,7 @@ func nodeOf(c *core.Cluster, id core.NodeID) *core.Node { return c.Nodes()[id-1]
 // connectedTo returns the running nodes that can exchange messages with n in both directions, including n if it is
 // running.
 func connectedTo(c *core.Cluster, n *core.Node) nodeset.Set {
-	carries := func(from, to *core.Node) bool {
-		const everything = 1000
-		link, isCut, err := c.Link(core.LinkID{From: from.ID(), To: to.ID()})
-		return err == nil && !isCut && link.Loss < everything
-	}
-	return nodesWhere(c, func(peer *core.Node) bool { return peer == n || carries(n, peer) && carries(peer, n) })
+	return nodesWhere(c, func(peer *core.Node) bool {
+		return !ledger.IsBlocked(c, n.ID(), peer.ID()) && !ledger.IsBlocked(c, peer.ID(), n.ID())
+	})
 }

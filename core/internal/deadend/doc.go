@@ -13,7 +13,7 @@
 // # Terms
 //
 //   - A node is running if it is up, and neither paused nor blocked in a disk write.
-//   - A contender is a node that could win an election; see [Contenders].
+//   - A contender is a node that could win an election, according to package majority.
 //   - The longest log is the most up-to-date one in Raft's sense: last terms are compared first, then last indexes.
 //
 // Read deadend.go, then election.go for a cluster without a leader, and leader.go for a cluster with a leader.

@@ -7,6 +7,7 @@ import (
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/internal/past"
+	"glassraft/core/majority"
 )
 
 // InElection returns the dead end that keeps a cluster without a leader from electing one. It returns the zero value if
@@ -32,27 +33,9 @@ func InElection(c *core.Cluster) (end DeadEnd) {
 	return end
 }
 
-// Contenders returns the nodes that could win an election, judged by the logs and by their own configurations.
+// Contenders returns the nodes that could win an election.
 func Contenders(c *core.Cluster) nodeset.Set {
-	return nodesWhere(c, func(n *core.Node) bool { return isVoter(n) && votersOf(n).IsQuorum(supportersOf(c, n)) })
-}
-
-// supportersOf returns the nodes that a candidate reaches, and whose logs let them vote for it.
-func supportersOf(c *core.Cluster, candidate *core.Node) nodeset.Set {
-	last := past.LastID(candidate)
-	return connectedTo(c, candidate) & nodesWhere(c, func(n *core.Node) bool { return !n.DiskHangs() && !RefusesLog(n, last) })
-}
-
-// RefusesLog reports whether a voter would refuse its vote to a candidate whose last entry has the given id.
-func RefusesLog(voter *core.Node, candidate core.LogID) bool {
-	last, without := past.LastID(voter), voter.Options().Without
-	switch {
-	case without.Has(core.RuleVoteLogCheck):
-		return false
-	case without.Has(core.RuleLastTermFirst), last.Term == candidate.Term:
-		return last.Index > candidate.Index
-	}
-	return last.Term > candidate.Term
+	return nodesWhere(c, func(n *core.Node) bool { return majority.Of(c, n).CanWin })
 }
 
 // raisesTerms reports whether a node starts a new term each time it times out.
@@ -61,12 +44,12 @@ func raisesTerms(n *core.Node) bool { return isVoter(n) && !n.Options().PreVote 
 // findAheadInTerms returns AheadInTerms if the contender n needs votes from nodes whose configurations lack n, and that
 // keep campaigning in terms at least as high as n's.
 func findAheadInTerms(c *core.Cluster, n *core.Node) DeadEnd {
-	supporters := supportersOf(c, n) & votersOf(n).All()
+	supporters := majority.Of(c, n).Supporters & votersOf(n).All()
 	ahead := supporters & nodesWhere(c, func(other *core.Node) bool {
 		campaignsElsewhere := raisesTerms(other) && !votersOf(other).All().Has(n.ID())
 		return campaignsElsewhere && other.State().Term >= n.State().Term
 	})
-	if votersOf(n).IsQuorum(supporters &^ ahead) {
+	if majority.Elects(n, supporters&^ahead) {
 		return DeadEnd{}
 	}
 	return DeadEnd{AheadInTerms, ahead.IDs()[0], nodeset.Of(n.ID())}
@@ -108,14 +91,12 @@ func findLongestAtNonVoter(c *core.Cluster) DeadEnd {
 	return end
 }
 
-// refusedBy returns the voters that are connected to a majority and would ask n for its vote, but whose logs are too
-// short to get it. A node whose disk hangs can neither campaign nor vote.
+// refusedBy returns the voters that reach enough voters to win and would ask n for its vote, but whose logs are too
+// short to get it. It leaves out a voter whose disk hangs, because that fault is more to blame.
 func refusedBy(c *core.Cluster, n *core.Node) nodeset.Set {
-	working := nodesWhere(c, func(other *core.Node) bool { return !other.DiskHangs() })
-	return working & connectedTo(c, n) & nodesWhere(c, func(candidate *core.Node) bool {
-		voters := votersOf(candidate)
-		asks := isVoter(candidate) && voters.All().Has(n.ID())
-		return asks && RefusesLog(n, past.LastID(candidate)) && voters.IsQuorum(working&connectedTo(c, candidate))
+	return nodesWhere(c, func(candidate *core.Node) bool {
+		d := majority.Of(c, candidate)
+		return d.ReachesEnough && !candidate.DiskHangs() && (d.Refusing & d.Voters.All()).Has(n.ID())
 	})
 }
 
