@@ -10,6 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/logged"
 	"glassraft/core/internal/nodeset"
+	"glassraft/core/majority"
 	"glassraft/core/say"
 )
 
@@ -199,14 +200,14 @@ func (n *Narrator) decisiveSetbacks(id core.NodeID) setbacks {
 			all.set(voter, diskHung)
 		}
 	}
-	if wouldElect(candidate, ^all.voters()) {
+	if majority.Elects(candidate, ^all.voters()) {
 		return setbacks{}
 	}
 	// Omit each kind of setback without which the node would still have lost.
 	for why := range slices.Backward(all[:]) {
 		rest := all
 		rest[why] = 0
-		if !wouldElect(candidate, ^rest.voters()) {
+		if !majority.Elects(candidate, ^rest.voters()) {
 			all = rest
 		}
 	}

@@ -10,7 +10,7 @@
    405 ms  S2 was frozen
    405 ms  S1 was asked to make S2 the leader
    405 ms  S1 gave up handing over to S3       it was asked to make another node the leader
-   405 ms  S1 leads without a majority         it can count on only 1 of 3 voters: S2 is frozen, S3’s disk hangs
+   405 ms  S1 leads without a majority         it can count on only 1 of 3 voters: S2 is frozen, the disk of S3 hangs
    526 ms  S1 gave up handing over to S2       S2 is frozen
    605 ms  S2 crashed
    605 ms  S1 was asked to make S2 the leader
