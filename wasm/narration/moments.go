@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/core/check"
 	"glassraft/core/history"
+	"glassraft/core/majority"
 	"glassraft/core/view"
 	"glassraft/wasm/narration/stop"
 )
@@ -19,7 +19,7 @@ type Moment struct {
 	id          history.EventID
 	fingerprint core.Fingerprint // detects that a rollback has reused id for another event
 
-	reaches map[core.NodeID]map[core.NodeID]check.Reach // Reaches after the event, if it is a stop
+	diagnoses []majority.Diagnosis // after the event, if it is a stop
 }
 
 // Decide returns the decision in the event, or nil.
@@ -46,7 +46,7 @@ func (c *Moments) Add(h *history.History, before, after *view.Frame) *Moment {
 	at := h.At()
 	m := &Moment{h.Event(at), slices.Clone(h.Effects()), before, after, at, h.Fingerprint(at), nil}
 	if stop.IsAt(h, at) {
-		m.reaches = Reaches(h.Cluster())
+		m.diagnoses = majority.Diagnose(h.Cluster())
 	}
 	c.ring[c.next], c.next = m, (c.next+1)%len(c.ring)
 	return m
