@@ -5,6 +5,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/majority"
 	"glassraft/core/say"
 	"glassraft/core/say/english"
 	"glassraft/core/view"
@@ -12,13 +13,8 @@ import (
 
 // shortfall says how many voters a node needs, and why it can't get them. It returns "" if it can get them.
 func (f *facts) shortfall(n *view.Node, m view.Membership) say.Text {
-	causes := f.causes(n, voters(m))
-	isCandidate := !leads(n) && f.mayCampaign(n)
-	refusers := filter(voters(m), func(id core.NodeID) bool { return isCandidate && f.answers(n, id) && !f.mayVoteFor(n, id) })
-	if refusers != nil {
-		causes = append(causes, say.Count(len(refusers), "{nodes} has a newer log than {node}", "{nodes} have newer logs than {node}", names(refusers), n.ID))
-	}
-	hasMajority := m.IsQuorum(func(id core.NodeID) bool { return f.answers(n, id) && !slices.Contains(refusers, id) })
+	d, causes := f.diagnosis(n.ID), joinClauses(f.causes(n, voters(m)))
+	hasMajority := m.IsQuorum((d.Able &^ d.Refusing).Has)
 	isLeader := leads(n) && n.Standing != view.StandingOutside
 	switch {
 	case len(m.Voters) == 0:
@@ -28,45 +24,31 @@ func (f *facts) shortfall(n *view.Node, m view.Membership) say.Text {
 	case hasMajority:
 		return ""
 	case len(voters(m)) == 1:
-		return say.Fill("{voter} is the only voter, and {causes}.", m.Voters[0], joinClauses(causes))
+		return say.Fill("{voter} is the only voter, and {causes}.", m.Voters[0], causes)
+	case !leads(n) && d.CanWin: // It lacks core.RuleMajorityVote.
+		return say.Fill("A commit needs {majority}, but {causes}.", f.majority(m), causes)
 	case isLeader, !slices.Equal(voters(m), voters(f.members)): // The node may not know the latest configuration.
-		return say.Fill("{node} needs {majority}, but {causes}.", n.ID, f.majority(m), joinClauses(causes))
+		return say.Fill("{node} needs {majority}, but {causes}.", n.ID, f.neededBy(n, m), causes)
 	}
-	text := say.Fill("A leader needs {majority}, but {causes}.", f.majority(m), joinClauses(causes))
+	text := say.Fill("A leader needs {majority}, but {causes}.", f.neededBy(n, m), causes)
 	// Without this sentence, it would seem that the other nodes could elect a leader among themselves.
-	if isCandidate && f.isCutFromAny(n, voters(m)) {
+	if !leads(n) && d.CanCampaign && f.isCutFromAny(n, voters(m)) {
 		return say.Sentences(text, say.Text("No other node can get more votes."))
 	}
 	return text
 }
 
-// causes returns a clause for each reason why some of the peers can't answer a node.
-func (f *facts) causes(n *view.Node, peers []core.NodeID) (clauses []say.Text) {
+// causes returns a clause for each reason why a node can't count on some of the peers.
+func (f *facts) causes(n *view.Node, peers []core.NodeID) []say.Text {
+	clauses := f.diagnosis(n.ID).Reasons(filter(peers, f.canReturn))
 	add := func(nodes []core.NodeID, one, many say.Text) {
 		if len(nodes) > 0 {
 			clauses = append(clauses, say.Count(len(nodes), one, many, names(nodes)))
 		}
 	}
 	gone := filter(peers, f.isGone)
-	peers = filter(peers, f.canReturn)
-	add(f.withReach(check.PeerDown, n, peers), "{nodes} is down", "{nodes} are down")
 	add(filter(gone, f.hasLostData), "{nodes} has lost its data and can’t safely rejoin", "{nodes} have lost their data and can’t safely rejoin")
 	add(slices.DeleteFunc(gone, f.hasLostData), "{nodes} has panicked", "{nodes} have panicked")
-	add(f.withReach(check.PeerMissing, n, peers), "{nodes} was never started", "{nodes} were never started")
-	add(f.withReach(check.PeerPaused, n, peers), "{nodes} is frozen", "{nodes} are frozen")
-	add(f.withReach(check.PeerHanging, n, peers), "the disk of {nodes} hangs", "the disks of {nodes} hang")
-	isUnheard := func(id core.NodeID) bool { return f.reach[id][n.ID] == check.PeerUnreached }
-	movedOn := f.withReach(check.PeerMovedOn, n, peers) // If their link back to n is cut too, name that instead.
-	add(slices.DeleteFunc(slices.Clone(movedOn), isUnheard), "{nodes} is in a later term", "{nodes} are in a later term")
-	switch unreached := f.withReach(check.PeerUnreached, n, peers); {
-	case len(unreached) > 1 && len(unreached) == len(f.Frame.Nodes)-1:
-		clauses = append(clauses, say.Fill("{node} reaches nobody else", n.ID))
-	case unreached != nil:
-		clauses = append(clauses, say.Fill("{node} can’t reach {others}", n.ID, anyOf(unreached)))
-	}
-	if unheard := append(f.withReach(check.PeerUnheard, n, peers), filter(movedOn, isUnheard)...); unheard != nil {
-		clauses = append(clauses, say.Fill("{node} can’t hear {others}", n.ID, anyOf(unheard)))
-	}
 	return clauses
 }
 
@@ -101,7 +83,7 @@ func sentence(clauses []say.Text) say.Text {
 	return say.Fill("{text}.", say.Capitalise(joinClauses(clauses)))
 }
 
-// describeNetwork names the faults that check.ReachOf ignores: lossy links and held messages. It returns "" if there
+// describeNetwork names the faults that a diagnosis ignores: lossy links and held messages. It returns "" if there
 // are none.
 func (f *facts) describeNetwork() say.Text {
 	var clauses []say.Text
@@ -117,6 +99,15 @@ func (f *facts) describeNetwork() say.Text {
 // majority says how many voters a leader needs, such as "2 of 3".
 func (f *facts) majority(m view.Membership) say.Text {
 	return f.describeShare(m, func(voters []core.NodeID) int { return len(voters)/2 + 1 })
+}
+
+// neededBy says how many voters a node needs to commit if it leads, or else to win an election.
+func (f *facts) neededBy(n *view.Node, m view.Membership) say.Text {
+	if leads(n) {
+		return f.majority(m)
+	}
+	candidate := f.History.Cluster().Nodes()[n.ID-1]
+	return f.describeShare(m, func(voters []core.NodeID) int { return majority.VotesNeeded(candidate, len(voters)) })
 }
 
 // describeShare returns a text such as "2 of 3", where count computes the first number from the voters. For a joint

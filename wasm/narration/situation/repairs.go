@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
@@ -17,16 +16,16 @@ const normalSpeed core.Permille = 1000
 
 // repairs returns the moves that would enable some peers to answer n. Some of the moves may be impossible.
 func (f *facts) repairs(n *view.Node, peers []core.NodeID) []Move {
-	with := func(reach check.Reach) []core.NodeID { return f.withReach(reach, n, filter(peers, f.canReturn)) }
+	d, peers := f.diagnosis(n.ID), filter(peers, f.canReturn)
+	down := filter(peers, d.Down.Has)
 	moves := []Move{
-		unfreeze(with(check.PeerPaused)),
-		repairDisks(with(check.PeerHanging)),
-		f.restart(slices.DeleteFunc(with(check.PeerDown), f.hasRiskyBackup)),
-		f.start(with(check.PeerMissing)),
-		f.restart(filter(with(check.PeerDown), f.hasRiskyBackup)),
+		unfreeze(filter(peers, d.Paused.Has)),
+		repairDisks(filter(peers, d.Hanging.Has)),
+		f.restart(slices.DeleteFunc(slices.Clone(down), f.hasRiskyBackup)),
+		f.start(filter(peers, (^d.Existing()).Has)),
+		f.restart(filter(down, f.hasRiskyBackup)),
 	}
-	isUnheard := func(id core.NodeID) bool { return f.reach[id][n.ID] == check.PeerUnreached }
-	if f.isCutFromAny(n, filter(peers, f.canReturn)) || slices.ContainsFunc(with(check.PeerMovedOn), isUnheard) {
+	if f.isCutFromAny(n, peers) || slices.ContainsFunc(peers, d.Muted.Has) {
 		moves = slices.Insert(moves, 0, f.heal())
 	}
 	return moves
@@ -38,7 +37,7 @@ func (f *facts) addOtherFaults(s *Situation) {
 	counted := filter(f.nodes(f.isCountedOn), f.canReturn)
 	peersOf := func(id core.NodeID) []core.NodeID { // Being in a later term is not a fault.
 		return filter(counted, func(peer core.NodeID) bool {
-			return !f.answers(f.node(id), peer) && f.reach[id][peer] != check.PeerMovedOn
+			return !f.answers(f.node(id), peer) && !f.diagnosis(id).MovedOn.Has(peer)
 		})
 	}
 	if running := filter(counted, func(id core.NodeID) bool { return isRunning(f.node(id)) }); running != nil {

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/narration/stop"
@@ -78,7 +77,7 @@ func (f *facts) roundTrip(id core.NodeID, peers ...core.NodeID) span {
 // isTooSlow reports whether a peer's response can take longer than n's shortest election timeout. If peer is n, the
 // response is n's own vote, which has to be saved.
 func (f *facts) isTooSlow(n *view.Node, peer core.NodeID) bool {
-	isInTouch := f.answers(n, peer) || f.reach[n.ID][peer] == check.PeerMovedOn
+	isInTouch := f.answers(n, peer) || f.diagnosis(n.ID).MovedOn.Has(peer)
 	return isInTouch && f.roundTrip(n.ID, peer).most+f.writeTime(peer).most >= f.timeoutOf(n.ID).least
 }
 
