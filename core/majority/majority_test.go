@@ -1,7 +1,6 @@
 package majority_test
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -41,19 +40,30 @@ func TestCanWinPredictsTheElection(t *testing.T) {
 			faults := []core.Event{core.Cut{From: a, To: b}, core.SetDisk{Node: a, Speed: core.Hangs}, core.Crash{Node: a}, core.Pause{Node: a}}
 			_, _ = w.Try(rapid.SampledFrom(faults).Draw(t, "fault")) // Not every fault is possible.
 		}
-
-		candidate := w.Node(anyNode.Draw(t, "candidate"))
-		d := majority.Of(w.C, candidate)
-		_, _ = w.Try(core.Campaign{Node: d.Node}) // It fails if the node doesn't run.
-		for end := w.C.Now() + 200*core.Millisecond; w.C.Now() < end && w.Next(); {
+		for _, d := range majority.Diagnose(w.C) {
+			// Without majority-vote, a candidate gives up if too many refusals arrive before the few votes that suffice.
+			// Refusing a pre-vote needs no disk.
+			mayRefuse := (d.Able | d.Hanging) &^ d.Supporters
+			if isRace := d.CanWin && mayRefuse.Len() >= count-count/2; !isRace {
+				require.Equal(t, wins(t, w.C, d.Node), d.CanWin, "%+v", d)
+			}
+			require.True(t, d.CanWin || d.Reasons(coretest.IDs(count)) != nil, "no reason for %+v", d)
 		}
-		// Without the rule, a majority may refuse before the few votes that suffice have arrived.
-		isRace := d.CanWin && (d.Able&^d.Supporters).Len() >= count-count/2
-		if !isRace {
-			require.Equal(t, d.CanWin, slices.Contains(w.Leaders(), d.Node), "%+v", d)
-		}
-		require.True(t, d.CanWin || d.Reasons(coretest.IDs(count)) != nil, "no reason for %+v", d)
 	})
+}
+
+// wins reports whether a node wins the election that it starts in a copy of the cluster.
+func wins(t *rapid.T, c *core.Cluster, id core.NodeID) bool {
+	clone, err := c.Clone()
+	require.NoError(t, err)
+	w := &coretest.World{T: t, C: clone, Results: map[core.HandleID]core.Result{}}
+	_, _ = w.Try(core.Campaign{Node: id})                                // It fails if the node doesn't run.
+	for end := c.Now() + 200*core.Millisecond; !w.Node(id).IsLeader(); { // Without a rule, a winner may soon panic.
+		if w.C.Now() > end || !w.Next() {
+			return false
+		}
+	}
+	return true
 }
 
 func TestReasons(t *testing.T) {
