@@ -12,8 +12,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/given"
 	"glassraft/tools/glassraft/internal/cli"
-	"glassraft/wasm/given"
 )
 
 var givenSubcommand = cli.Subcommand{

@@ -6,7 +6,7 @@
 //	run4.LENGTH.DATA          a run, optionally followed by a full stop and the name of a view; run1 to run3 are older
 //	lesson1.STEP.LENGTH.DATA  a lesson that is not in the course
 //	result1.LENGTH.DATA       a challenge result, which a student hands in
-//	given1.NODES.LOGS         given logs: Raft logs that a user has entered, in plain text (see wasm/given)
+//	given1.NODES.LOGS         given logs: Raft logs that a user has entered, in plain text (see core/given)
 //
 // Each begins with a word and a version number. DATA is URL-safe base64, and LENGTH is its number of characters. For a
 // run, DATA encodes the output of script.SaveShort, which includes a checksum and the current event. For a lesson or a

@@ -20,5 +20,5 @@
 //	list           an index of the course's lessons, questions or challenges, which is downloaded on demand
 //	question       a frequently asked question about Raft, answered by a lesson's step or a section of the manual
 //	link           usually just the fragment of a URL, without the #
-//	given logs     Raft logs that the user has entered (see wasm/given)
+//	given logs     Raft logs that the user has entered (see core/given)
 package navigation

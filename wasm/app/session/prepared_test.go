@@ -7,12 +7,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/check"
+	"glassraft/core/given"
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/given"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/requests"

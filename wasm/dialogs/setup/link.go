@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"glassraft/core/given"
 	"glassraft/core/say"
 	"glassraft/wasm/app/link"
-	"glassraft/wasm/given"
 )
 
 // CopyState says whether the link to the question is on the clipboard.

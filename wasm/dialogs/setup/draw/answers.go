@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/given"
 	"glassraft/core/say"
 	"glassraft/core/say/english"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/dialogs/setup"
-	"glassraft/wasm/given"
 	"glassraft/wasm/ui"
 )
 

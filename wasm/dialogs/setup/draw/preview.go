@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"glassraft/core"
+	"glassraft/core/given"
 	"glassraft/wasm/dialogs/setup"
-	"glassraft/wasm/given"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/ui"
 )
