@@ -9,17 +9,17 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
+	"glassraft/core/scenario"
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/mode/lesson/record"
 )
 
 func unwatched(*history.History) error { return nil }
 
 func scenarioOf(t require.TestingT, h *history.History) string {
-	text, _, err := record.Scenario(h, h.At(), unwatched)
+	text, _, err := scenario.Of(h, h.At(), unwatched)
 	require.NoError(t, err)
 	_, err = script.Parse(text)
 	require.NoError(t, err, text)
@@ -152,6 +152,6 @@ func TestARunFromGivenLogsHasNoScenario(t *testing.T) {
 	pagetest.Send(t, m, app.Submit{})
 	h, err := script.Load(script.Save(m.Session.History()), nil)
 	require.NoError(t, err)
-	_, _, err = record.Scenario(h, h.At(), unwatched)
-	require.ErrorIs(t, err, record.ErrGivenLogs)
+	_, _, err = scenario.Of(h, h.At(), unwatched)
+	require.ErrorIs(t, err, scenario.ErrGivenLogs)
 }

@@ -5,12 +5,19 @@ import (
 	"strings"
 
 	"glassraft/core/say"
+	"glassraft/core/scenario"
 )
 
 const (
 	lineMax   = 90 // same as in package lint
 	wrapWidth = 64 // fits into the editor
 )
+
+// writer writes a lesson: a run's commands, and the narration between them.
+type writer struct {
+	*scenario.Writer
+	usedSentences []say.Text // the explanations that the narration has already used
+}
 
 // writeText writes a step's say command, and omits sentence if an earlier step has used it. The parser could mistake a
 // brace for a placeholder, or a backslash for a line continuation, so a sentence with either becomes a comment (a
@@ -21,20 +28,20 @@ func (w *writer) writeText(headline, sentence say.Text) {
 		sentence = ""
 	}
 	w.usedSentences = append(w.usedSentences, sentence)
-	w.lines = append(w.lines, "")
+	w.Lines = append(w.Lines, "")
 	for _, text := range []say.Text{say.Fill("{text}.", headline), sentence} {
 		switch shown := say.Shown(text); {
 		case text == "":
 		case !strings.ContainsAny(shown, `{}\`):
 			paragraphs = append(paragraphs, wrap(shown, "\n  "))
 		default:
-			w.lines = append(w.lines, wrap("# "+shown, "\n# "))
+			w.Lines = append(w.Lines, wrap("# "+shown, "\n# "))
 		}
 	}
 	if paragraphs == nil {
 		paragraphs = []string{say.Shown(say.Text("See what happens here."))}
 	}
-	w.lines = append(w.lines, "say "+strings.Join(paragraphs, "\n  "))
+	w.Lines = append(w.Lines, "say "+strings.Join(paragraphs, "\n  "))
 }
 
 // wrap breaks a text at single spaces. It doesn't break after a sentence or a colon, which would start a paragraph.

@@ -1,4 +1,4 @@
-package record
+package scenario
 
 import (
 	"glassraft/core"
@@ -7,7 +7,7 @@ import (
 	"glassraft/core/script"
 )
 
-// This file rewrites random faults for Scenario. Each repeat has other ones, so the user's repairs of them can't be
+// This file rewrites random faults for a scenario. Each repeat has other ones, so the user's repairs of them can't be
 // repeated. Instead, the hostility command's period ends earlier, and it makes its own repairs.
 
 // fault identifies what an event breaks or repairs.

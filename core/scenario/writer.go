@@ -1,4 +1,4 @@
-package record
+package scenario
 
 import (
 	"cmp"
@@ -15,20 +15,21 @@ import (
 
 var errDiffers = errors.New("the command makes other events")
 
-// writer writes a run as commands. A position in the run is the number of events that are done.
-type writer struct {
-	run           *history.History
-	line          []history.EventID // the events to write
-	events        []core.Event      // likewise
-	watch         func(*history.History) error
-	replica       *script.Runner // has executed the commands in lines
-	lines         []string
-	commands      []written  // the commands among the lines
-	usedSentences []say.Text // the explanations that the lesson's narration has already used
-	singlesUntil  int        // writeRun has already tried the events before this position, and doesn't try again
-	err           error      // the first error, which stops the writer
+// Writer writes a run as commands. A position in the run is the number of events that are done.
+type Writer struct {
+	// Lines are the lines of the script so far. The caller may add lines that cause no events.
+	Lines []string
 
-	expectedViolations int // the number of violations at the latest call of expectViolations
+	run          *history.History
+	line         []history.EventID // the events to write
+	events       []core.Event      // likewise
+	watch        func(*history.History) error
+	replica      *script.Runner // has executed the commands in Lines
+	commands     []written      // the commands among the lines
+	singlesUntil int            // writeRun has already tried the events before this position, and doesn't try again
+	err          error          // the first error, which stops the writer
+
+	expectedViolations int // the number of violations at the latest call of ExpectViolations
 }
 
 // written is a command, and the position at which it ends.
@@ -37,7 +38,8 @@ type written struct {
 	end    int
 }
 
-func newWriter(run *history.History, end history.EventID, watch func(*history.History) error) (*writer, error) {
+// NewWriter returns a Writer for the events up to end. It calls watch between events, and stops if that fails.
+func NewWriter(run *history.History, end history.EventID, watch func(*history.History) error) (*Writer, error) {
 	replica, err := script.NewRunner(&script.File{Config: run.Config()})
 	if err != nil {
 		return nil, err
@@ -48,25 +50,33 @@ func newWriter(run *history.History, end history.EventID, watch func(*history.Hi
 	for id := end; id != history.Start; id = run.Parent(id) {
 		line[run.Depth(id)-1], events[run.Depth(id)-1] = id, run.Event(id)
 	}
-	return &writer{run: run, line: line, events: events, watch: watch, replica: replica, lines: head}, nil
+	return &Writer{run: run, line: line, events: events, watch: watch, replica: replica, Lines: head}, nil
 }
 
-func (w *writer) text() string           { return strings.Join(w.lines, "\n") + "\n" }
-func (w *writer) cluster() *core.Cluster { return w.replica.History().Cluster() }
-func (w *writer) position() int          { return w.cluster().Events() }
-func (w *writer) timeTo(position int) core.Time {
+// Text returns the script so far.
+func (w *Writer) Text() string { return strings.Join(w.Lines, "\n") + "\n" }
+
+// Err returns the error that has stopped the Writer, or nil.
+func (w *Writer) Err() error { return w.err }
+
+// Position returns the position that the script has reached.
+func (w *Writer) Position() int { return w.cluster().Events() }
+
+func (w *Writer) cluster() *core.Cluster { return w.replica.History().Cluster() }
+
+func (w *Writer) timeTo(position int) core.Time {
 	return w.run.Time(w.line[position-1]) - w.cluster().Now()
 }
 
 // mayContinue calls watch, which may block to let the browser run, and reports whether there has been no error.
-func (w *writer) mayContinue() bool {
+func (w *Writer) mayContinue() bool {
 	w.err = cmp.Or(w.err, w.watch(w.replica.History()))
 	return w.err == nil
 }
 
-// writeTo adds the commands up to a position. It expects each panic at once, before the node can restart.
-func (w *writer) writeTo(end int) {
-	for position := w.position() + 1; position <= end; position++ {
+// WriteUpTo adds the commands up to a position. It expects each panic at once, before the node can restart.
+func (w *Writer) WriteUpTo(end int) {
+	for position := w.Position() + 1; position <= end; position++ {
 		if w.run.Mark(w.line[position-1]).Milestones&history.Panicked != 0 {
 			w.writeEventsTo(position)
 			w.tryCommand(script.ExpectPanic, position)
@@ -75,20 +85,23 @@ func (w *writer) writeTo(end int) {
 	w.writeEventsTo(end)
 }
 
-// expectViolations adds a command that expects the violations so far.
-func (w *writer) expectViolations() {
-	w.tryCommand(script.ExpectViolation, w.position())
+// ExpectViolations adds a command that expects the violations so far.
+func (w *Writer) ExpectViolations() {
+	w.tryCommand(script.ExpectViolation, w.Position())
 	w.expectedViolations = w.violations()
 }
 
-func (w *writer) violations() int {
+// HasNewViolations reports whether there has been a violation since the latest call of ExpectViolations.
+func (w *Writer) HasNewViolations() bool { return w.violations() > w.expectedViolations }
+
+func (w *Writer) violations() int {
 	return len(w.replica.History().Observer().(*check.Checker).Violations())
 }
 
-func (w *writer) writeEventsTo(end int) {
-	for w.position() < end && w.mayContinue() {
+func (w *Writer) writeEventsTo(end int) {
+	for w.Position() < end && w.mayContinue() {
 		w.writeWeather()
-		next := w.position() + 1
+		next := w.Position() + 1
 		if w.writeBatch(end) || w.writeRun(end) {
 			continue
 		}
@@ -114,8 +127,8 @@ func isEarly(e core.Event) bool {
 
 // writeBatch tries to write several early events as one stabilize or deliver-msgs command, and reports whether it did.
 // Such events come from scripts and from package given. It tests the second event, because the first may be a Ready.
-func (w *writer) writeBatch(end int) bool {
-	least := w.position() + 2
+func (w *Writer) writeBatch(end int) bool {
+	least := w.Position() + 2
 	if least > end || !isEarly(w.events[least-1]) {
 		return false
 	}
@@ -128,10 +141,10 @@ func (w *writer) writeBatch(end int) bool {
 
 // tryCommand plays a command on the replica. If it reproduces exactly the run's events up to position end, tryCommand
 // writes it and returns true. Otherwise it rolls the replica back.
-func (w *writer) tryCommand(line string, end int) bool { return w.tryCommandBetween(line, end, end) }
+func (w *Writer) tryCommand(line string, end int) bool { return w.tryCommandBetween(line, end, end) }
 
 // tryCommandBetween is like tryCommand, but the command may end at any position from least to most.
-func (w *writer) tryCommandBetween(line string, least, most int) bool {
+func (w *Writer) tryCommandBetween(line string, least, most int) bool {
 	command, err := script.ParseCommand(line)
 	if err != nil {
 		return false
@@ -146,14 +159,14 @@ func (w *writer) tryCommandBetween(line string, least, most int) bool {
 		return nil
 	})
 	err = h.Try(func() error {
-		if runner.Do(command).Err != nil || w.position() < least {
+		if runner.Do(command).Err != nil || w.Position() < least {
 			return errDiffers
 		}
 		return nil
 	})
 	if err == nil {
 		w.replica = &runner
-		w.lines, w.commands = append(w.lines, line), append(w.commands, written{command, w.position()})
+		w.Lines, w.commands = append(w.Lines, line), append(w.commands, written{command, w.Position()})
 	}
 	return err == nil
 }

@@ -1,4 +1,4 @@
-package record
+package scenario
 
 import (
 	"regexp"
@@ -11,7 +11,7 @@ import (
 	"glassraft/core/script"
 )
 
-// This file replaces the nodes in Scenario's commands with variables. It also writes the lines that make a repeat wait
+// This file replaces the nodes in a scenario's commands with variables. It also writes the lines that make a repeat wait
 // for the role that the user's node had, or fail if a variable has lost that role.
 
 // variable is a node's name in the script.

@@ -1,4 +1,4 @@
-package record
+package scenario
 
 import (
 	"fmt"
@@ -16,14 +16,14 @@ const (
 )
 
 // isScheduled reports whether the scheduler's next event for c is also the next event of the recorded run.
-func (w *writer) isScheduled(c *core.Cluster) bool {
+func (w *Writer) isScheduled(c *core.Cluster) bool {
 	e, has := w.replica.Weather().Next(c)
 	return has && w.hasSameWeather(c) && e.String() == w.events[c.Events()].String()
 }
 
 // lookAhead returns a copy of the replica's cluster, advanced for as long as the scheduler reproduces the run, up to
 // position end.
-func (w *writer) lookAhead(end int) *core.Cluster {
+func (w *Writer) lookAhead(end int) *core.Cluster {
 	c, err := w.cluster().Clone()
 	for err == nil && c.Events() < end && w.mayContinue() && w.isScheduled(c) {
 		_, err = c.Do(w.events[c.Events()])
@@ -36,19 +36,19 @@ func (w *writer) lookAhead(end int) *core.Cluster {
 
 // writeRun tries to write the upcoming scheduled events as one run command, and reports whether it did. It uses the
 // most readable end condition that stops at exactly the right event.
-func (w *writer) writeRun(end int) bool {
-	if w.position() < w.singlesUntil {
+func (w *Writer) writeRun(end int) bool {
+	if w.Position() < w.singlesUntil {
 		return false
 	}
-	after := w.lookAhead(min(end, w.position()+runEventsMax))
+	after := w.lookAhead(min(end, w.Position()+runEventsMax))
 	to := after.Events()
 	runFor := func(to int) bool { return w.tryCommand(script.RunFor{Time: w.timeTo(to)}.String(), to) }
 	hasWaited := to < end && w.events[to].Kind() == core.KindWait && w.hasSameWeather(after)
 	if hasWaited && runFor(to+1) {
 		return true
 	}
-	isRandomFault := to > w.position() && w.nextOrigin(w.cluster()).Actor == history.Faults // As a command, it would be the user's.
-	if to-w.position() < 2 && !isRandomFault {
+	isRandomFault := to > w.Position() && w.nextOrigin(w.cluster()).Actor == history.Faults // As a command, it would be the user's.
+	if to-w.Position() < 2 && !isRandomFault {
 		return false
 	}
 	w.singlesUntil = to
@@ -94,15 +94,15 @@ func inForce(o schedule.Options, now core.Time) schedule.Options {
 }
 
 // nextOrigin returns the origin of the run's next event for c.
-func (w *writer) nextOrigin(c *core.Cluster) history.Origin { return w.run.Origin(w.line[c.Events()]) }
+func (w *Writer) nextOrigin(c *core.Cluster) history.Origin { return w.run.Origin(w.line[c.Events()]) }
 
 // hasSameWeather reports whether the replica has the settings under which the run's next event for c happened.
-func (w *writer) hasSameWeather(c *core.Cluster) bool {
+func (w *Writer) hasSameWeather(c *core.Cluster) bool {
 	return inForce(w.replica.Weather(), c.Now()) == inForce(w.nextOrigin(c).Schedule, c.Now())
 }
 
 // writeWeather writes a hostility command if the run's settings for random faults change here.
-func (w *writer) writeWeather() {
+func (w *Writer) writeWeather() {
 	c, current := w.cluster(), w.replica.Weather().Weather
 	hasRepairsDue := current.Hostility != schedule.Calm && c.Now() >= current.Until
 	skipsRepairs := hasRepairsDue && w.nextOrigin(c).Actor != history.Faults
@@ -115,16 +115,16 @@ func (w *writer) writeWeather() {
 		command.For, command.Seed = o.Weather.Until-c.Now(), o.Weather.Seed
 		command.KeepsLinks, command.ReplacesLinks = o.Weather.KeepsLinks, !o.Weather.KeepsLinks
 	}
-	w.tryCommand(command.String(), w.position())
+	w.tryCommand(command.String(), w.Position())
 }
 
 // adoptLink turns the next event into an ordinary link command if it adds message faults for a weather that the replica
 // doesn't have, as in a run of release 1.6. Otherwise each run command would begin by removing those faults. The two
 // have the same effect, unless some link has settings of its own.
-func (w *writer) adoptLink() {
-	link, _ := w.events[w.position()].(core.SetLink)
+func (w *Writer) adoptLink() {
+	link, _ := w.events[w.Position()].(core.SetLink)
 	if link.ByWeather && w.replica.Weather().Weather.Hostility == schedule.Calm && !schedule.HasCustomLinks(w.cluster()) {
 		link.ByWeather = false
-		w.events[w.position()] = link
+		w.events[w.Position()] = link
 	}
 }

@@ -1,4 +1,4 @@
-package record
+package scenario
 
 import (
 	"slices"
@@ -11,7 +11,7 @@ import (
 	"glassraft/core/script"
 )
 
-// ErrGivenLogs is returned by Scenario for a run that starts from given logs.
+// ErrGivenLogs is returned by Of for a run that starts from given logs.
 var ErrGivenLogs = say.Error("a run that starts from given logs can’t be repeated, because its logs were built message by message, and another seed has other messages")
 
 // These notes say how a scenario differs from the run.
@@ -24,21 +24,21 @@ const (
 	noteFixedFaults say.Text = "This run doesn’t record which faults were random, so every repeat has the same fixed sequence of faults."
 )
 
-// Scenario returns the run up to an event as a script that works with other seeds and options. It also reports whether
+// Of returns the run up to an event as a script that works with other seeds and options. It also reports whether
 // the user did anything after the first election.
 //
 // It rewrites the commands that reproduce the run exactly. Routine work becomes "run for", nodes become variables such
 // as $leader, random faults lose their seed, and clients never stop. The comment before the first command says, in the
 // reader's language, what was left out or added.
-func Scenario(run *history.History, end history.EventID, watch func(*history.History) error) (text string, hasActions bool, err error) {
-	w, err := newWriter(run, end, watch)
+func Of(run *history.History, end history.EventID, watch func(*history.History) error) (text string, hasActions bool, err error) {
+	w, err := NewWriter(run, end, watch)
 	if err != nil {
 		return "", false, err
 	}
 	if slices.ContainsFunc(w.line, func(id history.EventID) bool { return run.Origin(id).Actor == history.GivenLogs }) {
 		return "", false, ErrGivenLogs
 	}
-	head := slices.Clone(w.lines)
+	head := slices.Clone(w.Lines)
 	if w.writeEventsTo(len(w.events)); w.err != nil {
 		return "", false, w.err
 	}
@@ -62,7 +62,7 @@ func Scenario(run *history.History, end history.EventID, watch func(*history.His
 	return strings.Join(slices.Concat(head, s.notes, s.lines), "\n") + "\n", s.hasActions, nil
 }
 
-// scenario writes the commands of Scenario.
+// scenario writes the commands of a scenario.
 type scenario struct {
 	run          *history.History
 	cluster      *core.Cluster // follows the user's run
@@ -74,10 +74,10 @@ type scenario struct {
 	needsClients bool
 	hasActions   bool
 
-	names map[core.NodeID]variable // see scenario_nodes.go
+	names map[core.NodeID]variable // see nodes.go
 	picks [2]int                   // the number of variables for followers, and for leaders
 
-	hostility    hostilityLine  // see scenario_faults.go
+	hostility    hostilityLine  // see faults.go
 	randomFaults map[fault]bool // the random faults that are in place in the user's run
 }
 
