@@ -45,6 +45,7 @@ func stateOf(n *core.Node) nodeState {
 // execute runs a command. All changes to the nodes must go through it, or they are reported as direct calls.
 func (c *Cluster) execute(action script.Action) script.Outcome {
 	c.noticeDirectCall()
+	c.noticeFailure()
 	outcome := c.runner.Do(action)
 	for _, n := range c.cluster().Nodes() {
 		if _, isExposed := c.exposed[n.ID()]; isExposed {

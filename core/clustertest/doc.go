@@ -17,7 +17,8 @@
 // request, or if Machine.Model can't judge an answer. To send a bad request on purpose, state its response with
 // Play("expect S1.answer != ok").
 //
-// A failed test prints each node's state, the last notable events, and a link that replays the run in the web app.
+// A failed test prints each node's state, the last notable events, and a link that opens the run in the web app, at
+// the moment when the test first failed.
 //
 // To search random runs for bugs instead, use [glassraft/core/find].
 package clustertest

@@ -26,6 +26,14 @@ func stateOfTest(t testing.TB) *testState {
 
 func (c *Cluster) markFailed() { c.hasFailed, c.test.clusterFailed = true, true }
 
+// noticeFailure is called before each step. Only steps advance the run, so if the test has failed since the last one, as
+// with t.Errorf, the run is still where that happened.
+func (c *Cluster) noticeFailure() {
+	if c.failedAt == nil && !c.failedBefore && c.t.Failed() {
+		c.failedAt = new(c.runner.History().At())
+	}
+}
+
 func (c *Cluster) fatalf(format string, args ...any) {
 	c.t.Helper()
 	c.markFailed()

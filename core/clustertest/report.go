@@ -29,7 +29,11 @@ func (c *Cluster) report() string {
 	story := slices.Collect(strings.Lines(run.Story(run.At()).String()))
 	fmt.Fprintf(&b, "The end of its story:\n%s", strings.Join(story[max(0, len(story)-storyLinesMax):], ""))
 
-	end := run.At()
+	opensAt := run.At()
+	if c.failedAt != nil {
+		opensAt = *c.failedAt
+	}
+	end := run.End(opensAt)
 	f, hasProblem := errors.AsType[script.Problem](c.unexpectedProblem())
 	if hasProblem {
 		end = f.At
@@ -43,6 +47,12 @@ func (c *Cluster) report() string {
 	looksHealthy := hasProblem && !showsIn(f, shown) || !hasProblem && c.failedOnAnswer
 	if c.hasOwnMachine && looksHealthy {
 		return b.String() + "There is no link, because the page can't show this fault without your state machine."
+	}
+	if event := run.Depth(opensAt); event < shown.Len() {
+		if err := shown.Seek(history.EventID(event)); err != nil { // It has only one branch, so IDs are positions.
+			panic("invariant: the events have run before: " + err.Error())
+		}
+		fmt.Fprintf(&b, "The test first failed at %v, so the run opens there.\n", run.Time(opensAt))
 	}
 	where, fits := pagelink.Describe(shown)
 	if !fits {

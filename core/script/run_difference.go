@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"glassraft/core/history"
 	"glassraft/core/script/internal/transcript"
 )
 
@@ -14,7 +15,8 @@ const differenceLinesMax = 5
 // Difference describes a command whose output or error is not what the script expects.
 type Difference struct {
 	Line int
-	Err  error // the command's error; nil if only the output differs
+	At   history.EventID // the position in the run after the command
+	Err  error           // the command's error; nil if only the output differs
 	// Output is what the command printed, without explanations.
 	Output string
 	// Stack is the stack trace of the panic that caused Err or, failing that, of a panic that took a node down (see

@@ -48,7 +48,7 @@ func (r *Runner) Run() Result {
 			break
 		}
 		if o.Differs {
-			d := Difference{Line: o.Command.Line, Err: o.Err, Output: o.Output, Stack: stack.In(o.Err)}
+			d := Difference{Line: o.Command.Line, At: r.history.At(), Err: o.Err, Output: o.Output, Stack: stack.In(o.Err)}
 			for _, n := range r.cluster().Nodes() {
 				d.Stack = cmp.Or(d.Stack, n.DownStack())
 			}

@@ -31,7 +31,7 @@ func Replay(config core.Config, events []core.Event, hasOwnMachine bool) (run *h
 	return run, caveat
 }
 
-// Describe returns a message with a link that opens a run at its last event. It returns false if the run is too long
+// Describe returns a message with a link that opens a run at its current event. It returns false if the run is too long
 // for a link.
 func Describe(run *history.History) (string, bool) {
 	short := script.SaveShort(run)
@@ -42,5 +42,5 @@ func Describe(run *history.History) (string, bool) {
 	if _, err := script.LoadShort(short, nil, nil); err != nil { // The web app limits the work that a link may cause.
 		return "", false
 	}
-	return fmt.Sprintf("To see event %d and all before it, run glassraft serve (or make run), and open\n%s#%s", run.Len(), pageAddress, fragment), true
+	return fmt.Sprintf("To see event %d and all before it, run glassraft serve (or make run), and open\n%s#%s", run.Depth(run.At()), pageAddress, fragment), true
 }
