@@ -124,11 +124,20 @@ func TestAReadShowsValuesOnlyOnceItIsAnswered(t *testing.T) {
 	}
 }
 
-func TestAnOlderReadStaysStale(t *testing.T) {
+func TestAnOlderReadIsStaleOnlyIfItsAnswerWas(t *testing.T) {
 	t.Parallel()
 	reads := "read 3 x\nstabilize\nread 3 x\nstabilize\n"
 	m := pageAfter(t, stage.Size{Width: 560, Height: 500}, write+split+"propose 3 set x 2\n"+commit+reads)
-	require.Contains(t, chipsOf(m), "read x at S3 its copy was stale x=2 | read x at S3 x=2")
+	require.Contains(t, chipsOf(m), "read x at S3 x=2 | read x at S3 x=2")
+
+	m = scenetest.AfterScript(t, "glassraft 1\nconfig without=read-majority\nadd-nodes 5 voters=(1,2,3,4,5)\ncampaign 1\nstabilize\n"+
+		write+split+"propose 3 set x 2\nstabilize\nread 1 x\nstabilize\npropose 3 set y 1\nstabilize\n")
+	var shown string
+	for width := 500.0; width < 900; width += 20 {
+		pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: width, Height: 500}})
+		shown += chipsOf(m) + "\n"
+	}
+	require.Contains(t, shown, "read x at S1 its copy was stale x=1 ")
 }
 
 func TestAPhoneCountsWhatHasNoRoom(t *testing.T) {
