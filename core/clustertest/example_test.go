@@ -82,3 +82,13 @@ func TestExampleEveryCheckOfAStateMachine(t *testing.T) {
 	c.Write(c.WaitForLeader(), "@alice/1 append x a") // a retry
 	require.Equal(t, "a", c.Read(1, "x").Value)
 }
+
+func TestExampleStepsAfterAScript(t *testing.T) {
+	t.Parallel()
+	c := clustertest.PlayScript(t, `glassraft 1
+add-nodes 3 voters=(1,2,3)
+run until leader != none
+crash leader
+`)
+	c.Write(c.WaitForLeader(), "set x 1")
+}
