@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"strings"
 
@@ -12,8 +11,6 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/script"
 )
-
-var errDiffers = errors.New("the command makes other events")
 
 // Writer writes a run as commands. A position in the run is the number of events that are done.
 type Writer struct {
@@ -107,7 +104,7 @@ func (w *Writer) writeEventsTo(end int) {
 		}
 		w.adoptLink()
 		if !w.tryCommand(script.LineOf(w.events[next-1], w.cluster().Options()), next) && w.err == nil {
-			w.err = say.Error("event {event} cannot be replayed", next)
+			w.err = say.Error("{name}: {value}", ErrDiffers, say.Fill("event {event} cannot be replayed", next))
 		}
 	}
 }
@@ -154,13 +151,13 @@ func (w *Writer) tryCommandBetween(line string, least, most int) bool {
 	runner.Watch(func(position int) error {
 		isSame := position <= most && h.Event(h.At()).String() == w.events[position-1].String()
 		if !isSame || !w.mayContinue() {
-			return errDiffers
+			return ErrDiffers
 		}
 		return nil
 	})
 	err = h.Try(func() error {
 		if runner.Do(command).Err != nil || w.Position() < least {
-			return errDiffers
+			return ErrDiffers
 		}
 		return nil
 	})
