@@ -4,7 +4,7 @@
 // There are four formats:
 //
 //	run4.LENGTH.DATA          a run, optionally followed by a full stop and the name of a view; run1 to run3 are older
-//	lesson1.STEP.LENGTH.DATA  a lesson that is not in the course
+//	lesson1.STEP.LENGTH.DATA  a lesson that is not in the course, or the script of a long run (see WrapScript)
 //	result1.LENGTH.DATA       a challenge result, which a student hands in
 //	given1.NODES.LOGS         given logs: Raft logs that a user has entered, in plain text (see core/given)
 //

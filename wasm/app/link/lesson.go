@@ -34,7 +34,15 @@ func (l Lesson) At(step int) string {
 	return lessonPrefix + lessonVersion + "." + strconv.Itoa(max(step, 1)) + "." + l.packed
 }
 
-// IsLesson reports whether a fragment starts like a link with the text of a lesson.
+// WrapScript returns the fragment of a link to a script that stands for a run, and opens after some of its events. It
+// is a lesson's link, in which the number of the next event takes the place of the step. It returns ErrRunTooLong if the
+// text is too long.
+func WrapScript(text string, events int) (string, error) {
+	packed, err := packScript(script.Mark(script.MeaningsToday)+text, ErrRunTooLong)
+	return Lesson{packed}.At(events + 1), err
+}
+
+// IsLesson reports whether a fragment starts like a link with the text of a lesson, a challenge or another script.
 func IsLesson(fragment string) bool { return hasPrefix(fragment, lessonPrefix, lessonVersion) }
 
 // UnwrapLesson returns the text of the lesson in a fragment, the link's step, and the lesson's meanings. These are

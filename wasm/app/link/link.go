@@ -74,6 +74,9 @@ func WithView(fragment, view string) string {
 // and possibly stray characters after it.
 func View(fragment string) string {
 	_, rest := normalise(fragment)
+	if IsLesson(fragment) {
+		_, rest, _ = strings.Cut(rest, ".") // the step
+	}
 	length, data, _ := strings.Cut(rest, ".")
 	data = strings.ReplaceAll(data, ".", "")
 	n, err := strconv.ParseUint(length, 10, 31)

@@ -169,6 +169,8 @@ func TestHostileLinksToLessonsAreRefused(t *testing.T) {
 	good := lessonLink(t, web.Template, 2)
 	changed := []byte(good)
 	changed[len(good)/2] ^= 1
+	unmarked, err := link.WrapLesson(script.MeaningsUnknown, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\n")
+	require.NoError(t, err)
 	for _, row := range []struct{ name, fragment, want string }{
 		{"another version", "lesson2.1.4.AAAA", "it was made by another version of Glassraft"},
 		{"no step", "lesson1.", "it was damaged on its way"},
@@ -181,7 +183,7 @@ func TestHostileLinksToLessonsAreRefused(t *testing.T) {
 		{"oversize", "lesson1.1.200000." + strings.Repeat("A", 200_000), "it has 200017 characters, but the limit is 100000"},
 		{"no script", lessonLink(t, "<script>alert(1)</script>", 1), "this release of Glassraft cannot read its lesson"},
 		{"no cluster", lessonLink(t, "glassraft 1\nconfig election-tick=-1\nsay A\n", 1), "this release of Glassraft cannot read its lesson"},
-		{"no lesson", lessonLink(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\n", 1), "it holds no lesson"},
+		{"no lesson in a link of release 1.7", unmarked.At(1), "it holds no lesson"},
 		{"no text", lessonLink(t, "\xff", 1), "it was damaged on its way"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
