@@ -120,6 +120,8 @@ func TestEveryOutputHasTheOpenRepeat(t *testing.T) {
 					switch r.Type {
 					case "image/svg+xml":
 						require.Contains(t, string(r.Bytes), ">S4<", "the user's run has three nodes")
+					case "text/x-go":
+						isRepeat(played(t, strings.Split(string(r.Bytes), "`")[1]))
 					case "text/plain":
 						isRepeat(played(t, string(r.Bytes)))
 						require.Contains(t, r.Name, "4-nodes")
