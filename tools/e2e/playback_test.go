@@ -186,7 +186,7 @@ func TestSlowReducedMotionAnimatesNoStep(t *testing.T) {
 func TestSlowStepsAreAnimatedUnlessSwitchedOff(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t, frameClock(20))
-	p.callText("load", threeNodes+"add-clients 1 operations=0\n")
+	p.callText("load", threeNodes+"add-clients 1 operations=100000\n")
 	most := 0
 	for range 5 {
 		most = max(most, evaluate[int](p, distinctTimesAfterNext))
