@@ -36,7 +36,8 @@ func FocusOf(s *session.Model, cards *card.Model) Focus {
 		since = mode.TableScope().Since
 	}
 	status, exists := s.Checks().StatusOf(s.Checks().LastActive())
-	if !exists || max(status.Asked, status.Event) <= since {
+	isLoad := s.HidesLoad() && status.Client != 0
+	if !exists || isLoad || max(status.Asked, status.Event) <= since {
 		return Focus{}
 	}
 	if stops, current := cards.Stops(); current > 0 {

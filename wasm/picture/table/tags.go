@@ -12,7 +12,7 @@ type Tags struct{ Machine, Disk *stop.Work }
 
 // Tags returns the tags of each node.
 func (m *Model) Tags() (all [core.NodesMax + 1]Tags) {
-	if m.session.IsPlayingFast() {
+	if m.session.IsPlayingFast() || m.session.HidesLoad() && m.session.IsRunning() {
 		return all
 	}
 	work, mainChange := m.session.Work()

@@ -149,7 +149,7 @@ func TestAPhoneCountsWhatHasNoRoom(t *testing.T) {
 
 func TestASimulatedClientWaitsUntilItGivesUp(t *testing.T) {
 	t.Parallel()
-	m := scenetest.AfterScript(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nadd-clients 1 attempts=3\nclient 1\nclient 1\n")
+	m := scenetest.AfterScript(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nadd-clients 1 operations=1 attempts=3\nclient 1\nclient 1\n")
 	require.Regexp(t, `^[^|]* again at S[^|]* waits$`, chipsOf(m))
 	require.NoError(t, m.Session.Execute(script.Do{Event: core.ClientAct{Client: 1}}))
 	require.Regexp(t, `^[^|]* error$`, chipsOf(m))

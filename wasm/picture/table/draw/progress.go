@@ -22,7 +22,8 @@ func (c *canvas) chooseProgress() {
 	if !c.Progress {
 		return
 	}
-	if description := m.Cards.Description(); description != nil && !m.Session.IsPlayingFast() && m.Session.IsDescriptionCurrent() {
+	wouldFlicker := m.Session.IsPlayingFast() || c.hidesLoad && !m.Session.IsAtStop()
+	if description := m.Cards.Description(); description != nil && !wouldFlicker && m.Session.IsDescriptionCurrent() {
 		c.progress = description.Progress
 	} else if m.Table.ShowsProgress() && c.leader != nil {
 		c.progress = m.Cards.StepProgress()
