@@ -43,7 +43,7 @@ var measurements = []measurement{
 		return lines.join("\n");`},
 	{name: "steady clients", skipInComparison: true, script: steadyClientsJS},
 	{name: "a jump in 10,000 events", script: `
-		glassraft.load(busy(5) + "add-clients 3 operations=0\n");
+		glassraft.load(busy(5) + "add-clients 3 operations=1000000\n");
 		await until(10000, 60000);
 		const total = glassraft.frame().total;
 		const scrub = document.querySelector('[data-testid="scrub"]');
@@ -51,20 +51,20 @@ var measurements = []measurement{
 		for (let i = 0; i < 100; i++) jumps.push(await painted(() => scrubTo(scrub, 1 + ((i * 7919) % total))));
 		return describeTimes("input to picture", jumps) + ", in " + total + " events";`},
 	{name: "25 nodes", setup: `
-		glassraft.load(busy(25) + "add-clients 2 operations=0\n");
+		glassraft.load(busy(25) + "add-clients 2 operations=1000000\n");
 		await setSpeed(2);
 		glassraft.play();
 		await sleep(500);`, script: `
 		return describeFrames("with 2 clients at 1/100 speed", await frames(5000));`},
 	{name: "Next after 100,000 events", setup: `
-		glassraft.load(busy(3) + "add-clients 1 operations=0\n");
+		glassraft.load(busy(3) + "add-clients 1 operations=1000000\n");
 		stepBy("stops");
 		await until(100000, 110000);`, script: `
 		const times = [];
 		for (let i = 0; i < 100; i++) times.push(await painted(() => key("ArrowRight")));
 		return describeTimes("input to picture", times) + ", with " + megabytes().toFixed(0) + " MB of memory";`},
 	{name: "Next in each view", skipInComparison: true, script: `
-		glassraft.load(busy(3) + "add-clients 1 operations=0\n");
+		glassraft.load(busy(3) + "add-clients 1 operations=1000000\n");
 		stepBy("stops");
 		const lines = [];
 		for (const events of [1000, 100000]) {
@@ -111,7 +111,7 @@ var measurements = []measurement{
 		for (let i = 0; i < 30; i++) floor.push(await painted(() => {}));
 		return [...lines, describeTimes("the floor, without any input", floor)].join("\n");`},
 	{name: "Save figure in a busy run", skipInComparison: true, script: saveFigureJS, setup: `
-		glassraft.load(busy(5) + "add-clients 1 operations=0\n");`},
+		glassraft.load(busy(5) + "add-clients 1 operations=1000000\n");`},
 	{name: "Save figure in an idle run", skipInComparison: true, script: saveFigureJS, setup: `
 		glassraft.load(busy(5) + "propose leader set x 1\n");`},
 	{name: "half a million lines of logs", skipInComparison: true, script: `
