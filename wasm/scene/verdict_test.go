@@ -41,7 +41,7 @@ func TestTheVerdictSaysWhatAnActionMeantForTheClients(t *testing.T) {
 		{"the majority is back", fiveWithLeader, "crash 3\ncrash 4\ncrash 5\nrun for 1s\nrestart 3\nrun for 1s", `^S3 restarted\. Writes are back after 1\.\d s\. None was lost\..*S1 had no majority`},
 		{"the leader is cut off", fiveWithLeader, "partition 1 | 2,3,4,5\nrun for 1s", `Writes paused for \d{3} ms.*S1 was cut off from the majority`},
 		{"a follower is cut off", fiveWithLeader, "partition 4 | 1,2,3,5\nrun for 2s", `Writes went on, but some took longer\..*sent again.*S1 can’t reach S4`},
-		{"a follower returns", fiveWithLeader, "partition 4 | 1,2,3,5\nrun for 1s\nheal\nrun for 1s", `healed\. Writes paused for \d{3} ms.*S4 .*deposed S1`},
+		{"a follower returns", fiveWithLeader, "partition 4 | 1,2,3,5\nrun for 1s\nheal\nrun for 1s", `healed\. Writes paused for \d{3} ms.*S4 came back with a higher term`},
 		{"a follower returns with PreVote", preVote, "partition 4 | 1,2,3,5\nrun for 1s\nheal\nrun for 1s", `healed\. Writes went on as before\.`},
 		{"one disk is slow", asyncDisks, "disk 3 5%\nrun for 1s", `Writes went on as before\..*disk of S3 runs at 5%`},
 		{"most disks are slow", asyncDisks, "disk 3 5%\ndisk 4 5%\ndisk 5 5%\nrun for 1s", `Writes went on, but more slowly\..*instead of.*disks of S3, S4 and S5 run at 5%`},

@@ -70,7 +70,7 @@ func TestUnknownKeysDoNothing(t *testing.T) {
 	m := pagetest.Page(t, 3)
 	m.Notices.Error = "an error that nobody has read"
 	before := pagetest.Seen(m)
-	for _, key := range []string{"", "10", "q", "Q", "é", "F5", "Tab", "Shift", "Ctrl+c", "Shift+a"} {
+	for _, key := range []string{"", "10", "ü", "Q", "é", "F5", "Tab", "Shift", "Ctrl+c", "Shift+a"} {
 		require.False(t, m.Dispatcher.Handles(key), "%q", key)
 		require.NoError(t, m.Update(app.Key{Key: key}))
 		require.Equal(t, before, pagetest.Seen(m), "%q", key)
