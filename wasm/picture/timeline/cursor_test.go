@@ -18,7 +18,7 @@ func TestScrubbingBetweenEvents(t *testing.T) {
 	require.NoError(t, m.Do("run for 100ms"))
 	between := 0
 	for part := 0.0; part <= 1; part += 0.01 {
-		at := core.Time(part * m.Timeline.StripSpan())
+		at := core.Time(part * m.Timeline.Axis().Span)
 		require.NoError(t, m.Update(app.ScrubStrip{Fraction: part}))
 		require.Positive(t, m.Session.Frame.Event)
 		require.GreaterOrEqual(t, m.Session.Clock, m.Session.Frame.Now)
@@ -53,7 +53,7 @@ func TestScrubbingTheStrip(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Do("run for 900ms"))
-	span := m.Timeline.StripSpan()
+	span := m.Timeline.Axis().Span
 	require.InDelta(t, 0.94, m.Timeline.End()/span, 0.06)
 	for _, part := range []float64{0.5, 0.1, 0.8} {
 		require.NoError(t, m.Update(app.ScrubStrip{Fraction: part}))
@@ -63,5 +63,5 @@ func TestScrubbingTheStrip(t *testing.T) {
 	require.Equal(t, 1, m.Session.Frame.Event)
 	require.NoError(t, m.Update(app.ScrubStrip{Fraction: 2}))
 	require.Equal(t, m.Session.Total(), m.Session.Frame.Event)
-	require.Equal(t, span, m.Timeline.StripSpan())
+	require.Equal(t, span, m.Timeline.Axis().Span)
 }

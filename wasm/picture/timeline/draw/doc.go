@@ -3,5 +3,8 @@
 // The glossary in wasm/doc.go defines strip, branch, stop, story and wall. On the strip, a notch is a circle that marks
 // an item of the story, and a hook is a bent arrow that marks a fork, where another branch begins.
 //
-// Read footer.go and strip.go first.
+// The lane is a chart on the strip, with a dot for each answer to a simulated client (answers.go) and a gap for each
+// outage (outages.go).
+//
+// Read footer.go, strip.go and lane.go first.
 package draw

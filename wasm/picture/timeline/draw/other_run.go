@@ -15,7 +15,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// OtherRun describes a fork in presentation mode, which hides the strip and its forks. It draws a line of text
+// OtherRun describes a fork in presentation mode, which hides the strip unless it has a lane. It draws a line of text
 // about the current branch, and a button that goes to the other branch.
 func OtherRun(b *ui.Builder, m *app.Model) {
 	if !m.Appearance.Presenting || m.Session.Traits().Guided {

@@ -1,0 +1,189 @@
+package draw_test
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/availability"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/timeline/draw"
+	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
+)
+
+const (
+	threeLed     = "add-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"
+	startClients = "add-clients 10 reads=0% think-us=500000\nrun for 700ms log-level=none\n"
+	stripWidth   = 1000
+)
+
+// loaded returns a page at the end of a run in which clients start, and the commands follow.
+func loaded(t *testing.T, commands ...string) *app.Model {
+	t.Helper()
+	m := pagetest.Scripted(t, threeLed+startClients+strings.Join(commands, "\n")+"\n")
+	resizeStrip(t, m, stripWidth)
+	return m
+}
+
+func resizeStrip(t *testing.T, m *app.Model, width float64) {
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootStrip, Size: stage.Size{Width: width, Height: 160}}))
+}
+
+func xOf(m *app.Model, at core.Time) float64 {
+	return draw.StripMargin + m.Timeline.Axis().Fraction(float64(at))*(stripWidth-2*draw.StripMargin)
+}
+
+var moveTo = regexp.MustCompile(`M([\d.]+) ([\d.]+)`)
+
+// marks returns the point at which each shape of a class begins.
+func marks(t *testing.T, m *app.Model, class string) (points []stage.Pixel) {
+	for _, e := range scenetest.WithAttr(scene.Draw(m), "class", class) {
+		for _, match := range moveTo.FindAllStringSubmatch(scenetest.Attr(e, "d"), -1) {
+			points = append(points, stage.Pixel{X: scenetest.Number(t, match[1]), Y: scenetest.Number(t, match[2])})
+		}
+	}
+	return points
+}
+
+func outageLabels(m *app.Model) []string { return scenetest.TextsOf(scene.Draw(m), "strip.outage") }
+
+func TestEachAnswerHasADotAsHighAsItTook(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "run for 1s")
+	dots, requests := marks(t, m, "dots"), slices.Collect(m.Session.Story().Clients().Requests())
+	require.InEpsilon(t, len(requests), len(dots), 0.1, "few are close enough to share a dot")
+	heights := map[core.Time]float64{}
+	for _, dot := range dots {
+		isHere := func(r availability.Request) bool { return ui.Coord(xOf(m, r.End)) == ui.Coord(dot.X) }
+		i := slices.IndexFunc(requests, isHere)
+		require.GreaterOrEqual(t, i, 0)
+		heights[requests[i].Latency()] = dot.Y
+	}
+	for latency, y := range heights {
+		for other, otherY := range heights {
+			require.True(t, latency < other+5*core.Millisecond || y < otherY, "%v is above %v", latency, other)
+		}
+	}
+}
+
+func TestOnlyTheLeadersCrashLeavesAGap(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "crash 3", "run for 1s")
+	require.Empty(t, outageLabels(m))
+	require.Empty(t, marks(t, m, "gaps"))
+	require.Equal(t, "S3 crashed", scenetest.Words(m, "strip.actions"))
+
+	m = loaded(t, "crash 1", "run for 1500ms")
+	outage := m.Session.Story().Clients().Total().Longest
+	require.Equal(t, []string{"no writes for " + availability.Duration(outage.Length())}, outageLabels(m))
+	gaps := marks(t, m, "gaps")
+	require.Len(t, gaps, 1)
+	require.InDelta(t, xOf(m, outage.From), gaps[0].X, 0.1)
+	lane, _ := scenetest.RequireTestID(t, m, "strip.clients")
+	require.Contains(t, scenetest.Attr(lane, "aria-label"), "Writes paused 1 time, for "+availability.Duration(outage.Length()))
+}
+
+func TestOnAPhoneOneOutageKeepsItsWords(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "crash 1", "run for 700ms", "restart 1", "run for 300ms", "crash leader", "run for 1s")
+	resizeStrip(t, m, 390)
+	labels := outageLabels(m)
+	require.Len(t, labels, 2)
+	require.Contains(t, strings.Join(labels, " "), "no writes for")
+}
+
+// The crash's victims are answered after the restart, which must not get the blame.
+func TestARetriedWriteIsTiedToWhenItWasFirstSent(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "crash 1", "run for 450ms", "restart 1", "run for 1s")
+	waits, late := marks(t, m, "waits"), 0
+	for r := range m.Session.Story().Clients().Requests() {
+		if r.Latency() > 500*core.Millisecond {
+			late++
+			require.True(t, slices.ContainsFunc(waits, func(p stage.Pixel) bool { return ui.Coord(p.X) == ui.Coord(xOf(m, r.Start)) }), r)
+		}
+	}
+	require.Positive(t, late)
+	require.Regexp(t, `retried, \d{3} ms`, scenetest.Words(m, "strip.clients"))
+}
+
+func TestALostMajorityShowsOnTheLeadersBarAndAtTheTop(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "crash 2", "run for 300ms")
+	require.NotContains(t, scenetest.Words(m, "strip.leader"), "majority")
+	m = loaded(t, "crash 2", "crash 3", "run for 1500ms", "restart 2", "run for 1s")
+	require.Contains(t, scenetest.Words(m, "strip.leader"), "S1 has no majority")
+	require.Len(t, outageLabels(m), 1)
+	require.NotEmpty(t, marks(t, m, "beyond"))
+}
+
+func TestTheTimeBeforeTheClientsDoesNotSqueezeTheLane(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, threeLed+"run for 20s log-level=none\n"+startClients)
+	axis := m.Timeline.Axis()
+	require.Equal(t, loaded(t).Timeline.Axis().Span, axis.Span)
+	require.Less(t, axis.Fraction(float64(20_000*core.Millisecond)), 0.1)
+	for _, at := range []core.Time{5000 * core.Millisecond, 20_400 * core.Millisecond} {
+		require.NoError(t, m.Update(app.ScrubStrip{Fraction: axis.Fraction(float64(at))}))
+		require.InDelta(t, float64(at), float64(m.Session.Clock), 2, "both parts can be scrubbed")
+	}
+}
+
+func TestOverlappingDotsAreMerged(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, "add-nodes 1 voters=(1)\ncampaign 1\nstabilize\nadd-clients 10 reads=0% think-us=10000\nrun for 1s log-level=none\n")
+	resizeStrip(t, m, 390)
+	answers := m.Session.Story().Clients().Total().Answers
+	require.Greater(t, answers, 500)
+	require.Less(t, len(marks(t, m, "dots")), answers/3)
+}
+
+func TestEveryStepOfARollingRestartIsNamed(t *testing.T) {
+	t.Parallel()
+	var commands []string
+	for node := 3; node >= 1; node-- {
+		commands = append(commands, fmt.Sprint("crash ", node), "run for 150ms", fmt.Sprint("restart ", node), "run for 550ms")
+	}
+	words := scenetest.Words(loaded(t, commands...), "strip.actions")
+	require.Regexp(t, `^S3 (crashed|down) \| S3 (restarted|up) \| S2 .* \| S2 .* \| S1 .* \| S1 `, words)
+}
+
+func TestABranchAndTheActionThatBeganItAreBothNamed(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "run for 500ms")
+	require.NoError(t, m.Seek(m.Session.Total()/2))
+	require.NoError(t, m.Do("crash 2"))
+	require.Equal(t, "S2 crashed", scenetest.Words(m, "strip.actions"))
+	require.True(t, strings.HasSuffix(scenetest.Words(m, "strip.fork"), "| other run"))
+}
+
+func TestALessonHasTheLaneInEveryStepAndGivesNothingAway(t *testing.T) {
+	t.Parallel()
+	lesson := func(clients string) *app.Model {
+		m := pagetest.Opened(t, "glassraft 1\n"+threeLed+"say One.\n"+clients+"say Two.\ncrash 1\nrun for 1s\nsay Three.\n")
+		m.Appearance.ReducedMotion = true
+		return m
+	}
+	require.False(t, lesson("add-clients 2 operations=3\nrun for 700ms\n").Timeline.HasLane())
+	m := lesson(startClients)
+	require.Contains(t, scenetest.Words(m, "strip.clients"), "Time to answer")
+	for presses := 0; len(outageLabels(m)) == 0; presses++ {
+		require.Less(t, presses, 50)
+		pagetest.Press(t, m, action.LessonContinue)
+	}
+	end := m.Session.Total()
+	require.NoError(t, m.Update(app.ScrubStrip{Fraction: 0.2}))
+	require.Equal(t, end, m.Session.Total())
+	require.Empty(t, outageLabels(m))
+	require.NotContains(t, scenetest.Words(m, "strip."), "crashed")
+}
