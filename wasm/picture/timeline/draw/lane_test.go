@@ -93,13 +93,14 @@ func TestOnlyTheLeadersCrashLeavesAGap(t *testing.T) {
 	require.Contains(t, scenetest.Attr(lane, "aria-label"), "Writes paused 1 time, for "+availability.Duration(outage.Length()))
 }
 
-func TestOnAPhoneOneOutageKeepsItsWords(t *testing.T) {
+func TestOnAPhoneEachOutageHasALabelAndOneHasWords(t *testing.T) {
 	t.Parallel()
-	m := loaded(t, "crash 1", "run for 700ms", "restart 1", "run for 300ms", "crash leader", "run for 1s")
-	resizeStrip(t, m, 390)
+	m := loaded(t, "crash 1", "run for 900ms", "restart 1", "run for 400ms", "crash leader", "run for 1200ms",
+		"power-cut", "restart 1", "restart 2", "restart 3", "run for 1s")
+	resizeStrip(t, m, 360)
 	labels := outageLabels(m)
-	require.Len(t, labels, 2)
-	require.Contains(t, strings.Join(labels, " "), "no writes for")
+	require.Len(t, labels, 3)
+	require.Regexp(t, "no writes|gap", strings.Join(labels, " "))
 }
 
 // The crash's victims are answered after the restart, which must not get the blame.

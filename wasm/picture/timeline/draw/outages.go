@@ -91,8 +91,9 @@ func (c outageChart) drawInFront(b *ui.Builder, titleEnd float64) {
 			brackets.WriteString("M" + ui.Coord(gap.from) + " " + ui.Coord(laneTop+4) + "v-4H" + ui.Coord(gap.to) + ui.When(o != c.ongoing, "v4"))
 			labels = append(labels, label{x: (gap.from + gap.to) / 2, text: say.Fill("no writes for {time}", length), brief: length})
 		}
-		if len(labels) > 0 {
-			labels[0].brief = "" // Without any words, the lengths would read as latencies.
+		if len(labels) > 0 { // Without any words, the lengths would read as latencies.
+			// Translators: a short label for a write outage in a chart.
+			labels[0].brief = say.Fill("{time} gap", availability.Duration(outages[0].Length()))
 		}
 		row := labelRow{room: interval{titleEnd + labelGap, c.axis.size.Width}, fontSize: outageFontSize, reach: outageReach}
 		for i, l := range row.place(labels) {
