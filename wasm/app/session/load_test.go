@@ -31,8 +31,8 @@ func TestStartClientsRaisesTheSpeedOnlyWhileTheyRun(t *testing.T) {
 
 	x.Act(action.StartClients)
 	x.Act(action.Faster)
-	for _, id := range []action.ID{action.StopClients, action.StartClients} {
-		x.Act(id)
-		require.Equal(t, 250, speed(), "the user's choice stays")
-	}
+	x.Act(action.StopClients)
+	require.Equal(t, own, speed())
+	x.Act(action.StartClients)
+	require.Equal(t, 250, speed(), "the user's choice for the load stays")
 }
