@@ -188,3 +188,15 @@ func TestALessonHasTheLaneInEveryStepAndGivesNothingAway(t *testing.T) {
 	require.Empty(t, outageLabels(m))
 	require.NotContains(t, scenetest.Words(m, "strip."), "crashed")
 }
+
+// The lane is drawn once before the page has measured the strip's new height.
+func TestTheLaneFitsBeforeTheStripHasGrown(t *testing.T) {
+	t.Parallel()
+	m := loaded(t)
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootStrip, Size: stage.Size{Width: stripWidth, Height: 66}}))
+	bars := scenetest.WithAttr(scene.Draw(m), "class", "bar")
+	require.NotEmpty(t, bars)
+	for _, bar := range bars {
+		require.Positive(t, scenetest.Number(t, scenetest.Attr(bar, "height")))
+	}
+}
