@@ -36,7 +36,7 @@ func requireLimitedOutputs(t *testing.T, divisor int) {
 		result := run(t, "glassraft 1\n"+lively+strings.Repeat(propose, 60)+"stabilize\nexpect time = 0ms\n")
 		require.Len(t, result.Differences, 1)
 		require.ErrorIs(t, result.Differences[0].Err, script.ErrOutput)
-		want := fmt.Sprintf("\nerror: too much output: more than %d bytes in one command or %d in one script",
+		want := fmt.Sprintf("\nerror: too much output: the limit is %d bytes for one command and %d for one script",
 			commandBytes, scriptBytes)
 		require.Contains(t, result.Text, want)
 		require.Less(t, len(result.Text), 60*requestBytes+commandBytes+70_000/divisor)

@@ -1,0 +1,47 @@
+package script
+
+import (
+	"slices"
+	"strings"
+
+	"glassraft/core/internal/condition"
+)
+
+// errorPrefix precedes the error of a command, and an error with which a state machine answers a request.
+const errorPrefix = "error: "
+
+// withRewordedErrors returns a stated output in which each error from before release 1.8 is replaced with the actual
+// error of the same command or request, if there is one. So a script still requires the failure, but not its old wording.
+func (r *Runner) withRewordedErrors(stated string, actual Outcome) string {
+	if actual.Err == nil && !strings.Contains(actual.Output, errorPrefix) {
+		return stated
+	}
+	bySubject := map[string]string{}
+	for line := range strings.Lines(actual.Output) {
+		if subject, isError := errorSubject(line); isError {
+			bySubject[subject] = line
+		}
+	}
+	// Nobody can update the script in a stored link or result.
+	isStored := r.file.Meanings.UpTo(Meanings17)
+	lines := slices.Collect(strings.Lines(stated))
+	for i, line := range lines {
+		subject, isError := errorSubject(line)
+		isOld := condition.IsOldError(line)
+		switch {
+		case isError && (isOld || isStored) && bySubject[subject] != "":
+			lines[i] = bySubject[subject]
+		case !isError && isOld && r.printer.Interaction && actual.Err != nil: // These scripts have no errorPrefix.
+			lines[i] = actual.Err.Error() + "\n"
+		}
+	}
+	return strings.Join(lines, "")
+}
+
+// errorSubject reports whether a line of output is an error. The subject is the text before errorPrefix: "" for the
+// command's own error, and otherwise the words that name the request.
+func errorSubject(line string) (subject string, isError bool) {
+	subject, _, found := strings.Cut(line, errorPrefix)
+	isResponse := strings.HasPrefix(strings.TrimSpace(subject), "request ") && strings.HasSuffix(subject, " answered ")
+	return subject, found && (subject == "" || isResponse)
+}
