@@ -66,7 +66,7 @@ func ExampleKV() {
 	// @alice/1 append x 0  ok
 	// get x                50
 	// get y                not found
-	// get x y              error: column 7: unexpected "y": legal is get KEY
+	// get x y              error: unexpected "y"; write get KEY, and put double quotes around text with spaces
 	// index 3: already applied: last applied is 8
 	// true
 	// glassraft kv version 1

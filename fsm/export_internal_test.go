@@ -6,8 +6,8 @@ func (kv KV) WithoutBuffers() KV {
 	return kv
 }
 
-// LegalVerbs returns the verbs as error messages list them.
-var LegalVerbs = legalVerbs
+// ListUsages returns the verbs as error messages list them.
+var ListUsages = listUsages
 
 // Operands reports which operands a verb takes after the key.
 func Operands(verb Verb) (old, value bool) {

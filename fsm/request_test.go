@@ -40,33 +40,33 @@ func TestParseRequestReadsCommandsWithAndWithoutSession(t *testing.T) {
 func TestParseRequestErrorsSayWhatIsLegal(t *testing.T) {
 	t.Parallel()
 	const (
-		clients   = ": legal are 1 to 32 letters, digits, - and _"
-		sequences = ": legal are 1 to 18446744073709551615 without leading zeros"
-		printable = ": legal is printable text, all else inside a Go-quoted word"
+		clients   = " is invalid; use 1 to 32 ASCII letters, digits, hyphens or underscores"
+		sequences = " is invalid; write 1 or more (below 2^64), without leading zeros"
+		printable = " is unprintable or too new; write it as an escape in double quotes: "
 	)
 	long := strings.Repeat("a", fsm.ClientBytesMax)
 	for name, row := range map[string]struct{ data, want string }{
-		"empty":             {"", "command: empty: legal is one line such as set x 5"},
-		"only spaces":       {"  ", "command: empty: legal is one line such as set x 5"},
-		"only a session":    {"@a/1", "command: empty: legal is one line such as set x 5"},
-		"no sequence":       {"@alice set x 5", `session "@alice": no sequence: legal is @CLIENT/SEQUENCE COMMAND`},
-		"lone @":            {"@", `session "@": no sequence: legal is @CLIENT/SEQUENCE COMMAND`},
-		"no client":         {"@/1 get x", `client ""` + clients},
-		"bad client":        {"@al.ice/1 get x", `client "al.ice"` + clients},
-		"client not ASCII":  {"@zoë/1 get x", `client "zoë"` + clients},
-		"long client":       {"@" + long + "a/1 get x", `client "` + long + `"...` + clients},
-		"sequence 0":        {"@a/0 get x", `sequence "0"` + sequences},
-		"no digits":         {"@a/ get x", `sequence ""` + sequences},
-		"leading zero":      {"@a/01 get x", `sequence "01"` + sequences},
-		"sign":              {"@a/+1 get x", `sequence "+1"` + sequences},
-		"sequence too high": {"@a/18446744073709551616 get x", `sequence "18446744073709551616"` + sequences},
-		"two sessions":      {"@a/1 @b/2 get x", `command "@b/2 get x": begins with @: legal is @ before the session only`},
-		"line end":          {"set x 5\n", `command: column 8: unprintable character "\n"` + printable},
-		"two lines":         {"@a/1 set x 5\nset y 6", `command: column 8: unprintable character "\n"` + printable},
-		"invalid UTF-8":     {"set x \xc3", `command: column 7: unprintable character "\xc3"` + printable},
+		"empty":             {"", "the command is missing; write one such as set x 5"},
+		"only spaces":       {"  ", "the command is missing; write one such as set x 5"},
+		"only a session":    {"@a/1", "the command is missing; write one such as set x 5"},
+		"no sequence":       {"@alice set x 5", `the session "@alice" has no sequence number; write it like this: @anna/1 set x 5`},
+		"lone @":            {"@", `the session "@" has no sequence number; write it like this: @anna/1 set x 5`},
+		"no client":         {"@/1 get x", `client name ""` + clients},
+		"bad client":        {"@al.ice/1 get x", `client name "al.ice"` + clients},
+		"client not ASCII":  {"@zoë/1 get x", `client name "zoë"` + clients},
+		"long client":       {"@" + long + "a/1 get x", `client name "` + long + `"...` + clients},
+		"sequence 0":        {"@a/0 get x", `sequence number "0"` + sequences},
+		"no digits":         {"@a/ get x", `sequence number ""` + sequences},
+		"leading zero":      {"@a/01 get x", `sequence number "01"` + sequences},
+		"sign":              {"@a/+1 get x", `sequence number "+1"` + sequences},
+		"sequence too high": {"@a/18446744073709551616 get x", `sequence number "18446744073709551616"` + sequences},
+		"two sessions":      {"@a/1 @b/2 get x", `the command "@b/2 get x" begins with @; give only one session, as in @anna/1 set x 5`},
+		"line end":          {"set x 5\n", `character 8 of the command` + printable + `"\n"`},
+		"two lines":         {"@a/1 set x 5\nset y 6", `character 8 of the command` + printable + `"\n"`},
+		"invalid UTF-8":     {"set x \xc3", `character 7 of the command` + printable + `"\xc3"`},
 		"oversize": {
 			"set x " + strings.Repeat("5", fsm.CommandBytesMax),
-			`command "set x 55555555555555555555555555"...: 65542 bytes: legal are at most 65536`,
+			`the command is 65542 bytes long; shorten it to at most 65536`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -92,8 +92,8 @@ func TestParseRequestAcceptsTheLimitsThemselves(t *testing.T) {
 
 func TestValidateRefusesHalfASession(t *testing.T) {
 	t.Parallel()
-	require.ErrorContains(t, fsm.Request{Sequence: 1, Command: "get x"}.Validate(), `client ""`)
-	require.ErrorContains(t, fsm.Request{Client: "a", Command: "get x"}.Validate(), `sequence "0"`)
+	require.ErrorContains(t, fsm.Request{Sequence: 1, Command: "get x"}.Validate(), `client name ""`)
+	require.ErrorContains(t, fsm.Request{Client: "a", Command: "get x"}.Validate(), `sequence number "0"`)
 }
 
 func TestValidateRefusesASmuggledSession(t *testing.T) {

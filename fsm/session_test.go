@@ -25,10 +25,10 @@ func TestSessionAdvancesOnlyWithARequestThatIsValid(t *testing.T) {
 	t.Parallel()
 	kv := fsm.NewKV()
 	for i, row := range []struct{ request, response string }{
-		{"@alice/1  ", "error: command: empty: legal is one line such as set x 5"},
+		{"@alice/1  ", "error: the command is missing; write one such as set x 5"},
 		{"@alice/1 set x 5", "ok"},
-		{"@alice/2 get", `error: column 4: command "get" ends too early: legal is get KEY`},
-		{"@alice/2 get", `error: column 4: command "get" ends too early: legal is get KEY`},
+		{"@alice/2 get", `error: the key is missing; write get KEY`},
+		{"@alice/2 get", `error: the key is missing; write get KEY`},
 		{"@alice/2 get x", `error: sequence 2 of client "alice" was used for a different command: take a new session name`},
 	} {
 		response, err := kv.Apply(uint64(i+1), []byte(row.request))
@@ -114,7 +114,7 @@ func TestOnceRefusesAStaleSequence(t *testing.T) {
 	stale := sessions.Once(fsm.Request{Client: "a", Sequence: 2, Command: "two"}, machine.apply)
 	require.Equal(t, fsm.Response{
 		Status: fsm.StatusError,
-		Value:  `stale sequence 2 of client "a": 3 is answered already, so legal is 3 or a higher one`,
+		Value:  `stale sequence 2 of client "a": its request 3 has already been answered, so use a higher number`,
 	}, stale)
 	require.Equal(t, 1, machine.calls)
 	require.Equal(t, latest, sessions.Once(fsm.Request{Client: "a", Sequence: 3, Command: "three"}, machine.apply))
@@ -215,23 +215,23 @@ func TestSessionsRefuseAResponseOfUnknownStatus(t *testing.T) {
 func TestSessionsRefuseForeignText(t *testing.T) {
 	t.Parallel()
 	const (
-		sequences = ": legal are 1 to 18446744073709551615 without leading zeros"
-		wholly    = ": legal is a word wholly in double quotes, written as in Go"
-		tooMany   = "line 1: 4097 sessions: legal are at most 4096"
+		sequences = " is invalid; write 1 or more (below 2^64), without leading zeros"
+		wholly    = ` contains a quote; put the whole word in double quotes, as in "a b", "it's" or "a\"b"`
+		tooMany   = "line 1: there are 4097 sessions, but the limit is 4096"
 	)
 	for name, row := range map[string]struct{ text, want string }{
-		"cut off":          {"session a 1 ok", "last line: no line end: the sessions are cut off"},
-		"another line":     {"set x 5\n", `line 1: unexpected "set x 5": legal is session CLIENT SEQUENCE:HASH RESPONSE`},
-		"empty line":       {"session a 1 ok\n\n", `line 2: unexpected "": legal is session CLIENT SEQUENCE:HASH RESPONSE`},
-		"bad client":       {"session a.b 1 ok\n", `line 1: client "a.b": legal are 1 to 32 letters, digits, - and _`},
-		"bad sequence":     {"session a 0 ok\n", `line 1: sequence "0"` + sequences},
-		"bad hash":         {"session a 1:xyz ok\n", `line 1: "session a 1:xyz ok" is not written as "session a 1 ok"`},
-		"no response":      {"session a 1 \n", `line 1: response "": legal is one word, or a phrase such as ok`},
-		"two words":        {"session a 1 yes no\n", `line 1: response "yes no": legal is one word, or a phrase such as ok`},
-		"bad word":         {"session a 1 ye's\n", `line 1: column 3: quote in word "ye's"` + wholly},
-		"needless quotes":  {"session a 1 \"x\"\n", `line 1: "session a 1 \"x\"" is not written as "session a 1 x"`},
-		"descending":       {"session b 1 ok\nsession a 1 ok\n", `line 2: client "a" after "b": legal is ascending order`},
-		"the same twice":   {"session a 1 ok\nsession a 1 ok\n", `line 2: client "a" after "a": legal is ascending order`},
+		"cut off":          {"session a 1 ok", "the last line has no newline, so the sessions were cut off"},
+		"another line":     {"set x 5\n", `line 1: expected session CLIENT SEQUENCE:HASH RESPONSE, but found "set x 5"`},
+		"empty line":       {"session a 1 ok\n\n", `line 2: expected session CLIENT SEQUENCE:HASH RESPONSE, but found ""`},
+		"bad client":       {"session a.b 1 ok\n", `line 1: client name "a.b" is invalid; use 1 to 32 ASCII letters, digits, hyphens or underscores`},
+		"bad sequence":     {"session a 0 ok\n", `line 1: sequence number "0"` + sequences},
+		"bad hash":         {"session a 1:xyz ok\n", `line 1: found "session a 1:xyz ok", but a snapshot would spell it "session a 1 ok"`},
+		"no response":      {"session a 1 \n", `line 1: expected a response of one word, or a phrase such as ok, but found ""`},
+		"two words":        {"session a 1 yes no\n", `line 1: expected a response of one word, or a phrase such as ok, but found "yes no"`},
+		"bad word":         {"session a 1 ye's\n", `line 1: the word "ye's"` + wholly},
+		"needless quotes":  {"session a 1 \"x\"\n", `line 1: found "session a 1 \"x\"", but a snapshot would spell it "session a 1 x"`},
+		"descending":       {"session b 1 ok\nsession a 1 ok\n", `line 2: client "a" comes after "b", but the clients must be in ascending order`},
+		"the same twice":   {"session a 1 ok\nsession a 1 ok\n", `line 2: client "a" comes after "a", but the clients must be in ascending order`},
 		"too many of them": {strings.Repeat("session a 1 ok\n", fsm.SessionsMax+1), tooMany},
 	} {
 		t.Run(name, func(t *testing.T) {
