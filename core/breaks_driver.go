@@ -23,9 +23,9 @@ func (n *Node) reportBreak(b Break) { n.emit(ContractBroken{Node: n.id, Break: b
 func (c *Cluster) disableBreaks() error {
 	switch {
 	case len(c.nodes) > 0:
-		return refusal(ErrConfig, "there are nodes already (a driver is mended before it does anything)")
+		return refusal(ErrConfig, "mend must come before the first node is added")
 	case c.breaksDisabled:
-		return refusal(ErrNothingNew, "every driver keeps its contract")
+		return refusal(ErrNothingNew, "there is nothing to mend, because every driver keeps its contract")
 	}
 	c.breaksDisabled = true
 	return nil

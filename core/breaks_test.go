@@ -49,7 +49,7 @@ func TestBreaksAsText(t *testing.T) {
 		_, err := core.ParseBreaks(text)
 		require.ErrorIs(t, err, core.ErrMalformed, text)
 		o := core.Defaults().Options
-		require.ErrorContains(t, o.SetOption("break", text), "bad configuration: break cannot be \""+text+"\"; expected none, or with commas between them vote-not-persisted, ack")
+		require.ErrorContains(t, o.SetOption("break", text), "break cannot be \""+text+"\"; expected none, or a comma-separated list of vote-not-persisted, ack")
 		require.Equal(t, core.Defaults().Options, o)
 	}
 }
@@ -63,10 +63,10 @@ func TestBreaksThatCannotActAreRefused(t *testing.T) {
 		text string
 		set  func(*core.Options)
 	}{
-		{core.BreakAcknowledgedBeforeWrite, "bad configuration: break=acknowledged-before-write without async-storage-writes (it would never act)", async},
-		{core.BreakResponsesOutOfOrder, "bad configuration: break=responses-out-of-order without async-storage-writes (it would never act)", async},
-		{core.BreakAppliedUnset, "bad configuration: break=applied-unset without durable-machine (it would never act)", durable},
-		{core.Break(15), "bad configuration: breaks 0x8000 (legal: 0 to 0x1fff)", nil},
+		{core.BreakAcknowledgedBeforeWrite, "break=acknowledged-before-write has no effect without async-storage-writes; turn that option on too", async},
+		{core.BreakResponsesOutOfOrder, "break=responses-out-of-order has no effect without async-storage-writes; turn that option on too", async},
+		{core.BreakAppliedUnset, "break=applied-unset has no effect without durable-machine; turn that option on too", durable},
+		{core.Break(15), "break must be from 0 to 8191, but is 32768", nil},
 	} {
 		config := core.Defaults()
 		config.Options.Breaks = core.BreaksOf(row.b)

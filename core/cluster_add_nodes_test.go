@@ -36,8 +36,8 @@ func TestNodesStartFromASnapshot(t *testing.T) {
 		require.Equal(t, core.HardState{Commit: 10}, core.HardStateOf(hard), "what the snapshot covers is committed on disk too")
 		require.False(t, n.HasReady())
 	}
-	w.requireRefused(core.Crash{Node: 1, How: core.CrashTorn}, "crash 1 how=torn: nothing is pending: S1 has no write under way")
-	w.requireRefused(core.TakeSnapshot{Node: 1}, "snapshot 1: nothing new: S1 has applied up to 10 and has a snapshot of 10")
+	w.requireRefused(core.Crash{Node: 1, How: core.CrashTorn}, "crash 1 how=torn: S1 has no write in progress that a crash could tear")
+	w.requireRefused(core.TakeSnapshot{Node: 1}, "snapshot 1: S1 has applied nothing after index 10, so a snapshot would add nothing")
 	w.Elect(1)
 	h := w.Propose(1, "append x a")
 	w.Settle()
@@ -132,9 +132,9 @@ func TestMachineByName(t *testing.T) {
 	require.Equal(t, core.MachineAppender, config.Machine)
 	require.NoError(t, config.SetOption("machine", "kv"))
 	require.Equal(t, core.MachineKV, config.Machine)
-	require.EqualError(t, config.SetOption("machine", "abacus"), `bad configuration: machine cannot be "abacus"; expected kv or appender`)
+	require.EqualError(t, config.SetOption("machine", "abacus"), `machine cannot be "abacus"; expected kv or appender`)
 	config.Machine = 2
-	require.EqualError(t, config.Validate(), "bad configuration: machine 2 (legal: 0 to 1)")
+	require.EqualError(t, config.Validate(), "machine must be from 0 to 1, but is 2")
 }
 
 // A node that is added to such a cluster later has no configuration until a leader sends
@@ -203,5 +203,5 @@ func TestAClusterRemembersThatItWasFormedFromASnapshot(t *testing.T) {
 	w.Do(core.AddNodes{Count: 1, Voters: []core.NodeID{1}, Index: core.IndexStartMax})
 	w.Do(core.AddNodes{Count: 1})
 	_, err := w.C.Do(core.AddNodes{Count: 1, Voters: []core.NodeID{3}})
-	require.ErrorContains(t, err, "the cluster was formed from a snapshot")
+	require.ErrorContains(t, err, "the cluster began with a snapshot")
 }

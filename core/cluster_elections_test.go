@@ -367,5 +367,5 @@ func TestTimeoutOfAPausedNodeIsNotSet(t *testing.T) {
 	t.Parallel()
 	w := ledWorld(t, 3)
 	w.Do(core.Pause{Node: 2})
-	w.requireRefused(core.SetTimeout{Node: 2, Ticks: 5}, "set-randomized-election-timeout 2 timeout=5: node is paused: S2")
+	w.requireRefused(core.SetTimeout{Node: 2, Ticks: 5}, "set-randomized-election-timeout 2 timeout=5: S2 is paused; resume it first")
 }

@@ -59,11 +59,11 @@ func TestRestartRefusesOptionsThatDoNotFit(t *testing.T) {
 	w.Settle()
 	w.Do(core.Compact{Node: 1, Index: 2})
 	w.Do(core.Crash{Node: 1})
-	w.requireRefused(core.Restart{Node: 2, Options: changed("prevote=true")}, "restart 2 prevote=true: node is up: S2")
+	w.requireRefused(core.Restart{Node: 2, Options: changed("prevote=true")}, "restart 2 prevote=true: S2 is already running")
 	w.requireRefused(core.Restart{Node: 1, Options: changed("heartbeat-tick=0")},
-		"restart 1 heartbeat-tick=0: bad configuration: heartbeat-tick=0 (legal: 1 and more)")
+		"restart 1 heartbeat-tick=0: heartbeat-tick must be 1 or more, but is 0")
 	w.requireRefused(core.Restart{Node: 1, Options: changed("durable-machine=false")},
-		"restart 1 durable-machine=false: bad configuration: S1 needs durable-machine=true: its log starts after index 2, but its snapshot covers only up to index 0")
+		"restart 1 durable-machine=false: S1 needs durable-machine=true: its log starts after index 2, but its snapshot covers only up to index 0")
 	w.Do(core.Restart{Node: 1})
 	w.requireValue("x", "5", 1)
 }

@@ -29,10 +29,10 @@ func TestChangesThatNoNodeCouldApplyAreRefused(t *testing.T) {
 		change core.ConfChange
 		want   string
 	}{
-		{"an unknown transition", core.ConfChange{Changes: "v1 v2", Transition: 9}, "malformed: transition(9) (legal: auto, implicit, explicit)"},
-		{"an address that is no text", core.ConfChange{Changes: "v1", Node: core.BasicNode{Addr: "\xff"}}, `malformed: address "\xff" is not UTF-8`},
-		{"an id of the library's own", core.ConfChange{Changes: "v18446744073709551615"}, `malformed: changes "v18446744073709551615": node 18446744073709551615 (legal: 1 to 25)`},
-		{"nobody", core.ConfChange{Changes: "r0"}, `malformed: changes "r0": node 0 (legal: 1 to 25)`},
+		{"an unknown transition", core.ConfChange{Changes: "v1 v2", Transition: 9}, "unknown value transition(9); expected auto, implicit or explicit"},
+		{"an address that is no text", core.ConfChange{Changes: "v1", Node: core.BasicNode{Addr: "\xff"}}, `the address "\xff" is not valid UTF-8`},
+		{"an id of the library's own", core.ConfChange{Changes: "v18446744073709551615"}, `there can be no S18446744073709551615; nodes are numbered from 1 to 25`},
+		{"nobody", core.ConfChange{Changes: "r0"}, `there can be no S0; nodes are numbered from 1 to 25`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
@@ -61,7 +61,7 @@ func TestClockFarBehindCatchesUp(t *testing.T) {
 func TestClockCannotRunBackwards(t *testing.T) {
 	t.Parallel()
 	_, err := core.NewNode(core.NodeConfig{ID: 1, TickInterval: -5})
-	require.EqualError(t, err, "bad configuration: tick interval -0.005ms (legal: 0.001ms to 1000ms)")
+	require.EqualError(t, err, "the tick interval must be from 0.001ms to 1000ms, but is -0.005ms")
 }
 
 // picky is a state machine that refuses every snapshot.

@@ -119,7 +119,7 @@ func TestPanicOfTheLibraryTakesDownItsNodeWithTheReason(t *testing.T) {
 	}, coretest.Of[core.NodePanicked](w.Effects))
 	require.Equal(t, "in doubt: the node crashed", w.Result(change))
 	require.Equal(t, "removed all voters", w.Node(1).DownReason())
-	w.requireRefused(core.Tick{Node: 1, Count: 1}, "tick 1 count=1: node is down: S1")
+	w.requireRefused(core.Tick{Node: 1, Count: 1}, "tick 1 count=1: S1 is down; restart it first")
 
 	// The entry is committed, so the node applies it again after a restart.
 	w.Do(core.Restart{Node: 1})

@@ -3,7 +3,6 @@ package core
 import (
 	"fmt"
 
-	"glassraft/core/say"
 	"glassraft/memstore"
 )
 
@@ -46,7 +45,7 @@ func (c *Cluster) copyDisk(e CopyDisk) error {
 		return err
 	}
 	if len(c.diskCopies) >= DiskCopiesMax {
-		return refusal(ErrLimit, "{count} copies of disks (legal: {limit})", len(c.diskCopies), DiskCopiesMax)
+		return refusal(ErrLimit, "a run can have at most {limit} copies of disks", DiskCopiesMax)
 	}
 	content, err := n.diskContent()
 	if err != nil {
@@ -95,7 +94,7 @@ func (c *Cluster) restoreDisk(e RestoreDisk) error {
 func (c *Cluster) findDiskCopy(e RestoreDisk) (DiskCopy, error) {
 	if e.Copy != 0 {
 		if e.Copy < 0 || e.Copy > len(c.diskCopies) {
-			return DiskCopy{}, argumentRefusal("copy", ErrNoSuchCopy, "copy={value} (copies of disks so far: {count})", e.Copy, len(c.diskCopies))
+			return DiskCopy{}, argumentRefusal("copy", ErrNoSuchCopy, "there is no copy {value}; the number of copies so far is {count}", e.Copy, len(c.diskCopies))
 		}
 		return c.diskCopies[e.Copy-1], nil
 	}
@@ -104,7 +103,7 @@ func (c *Cluster) findDiskCopy(e RestoreDisk) (DiskCopy, error) {
 			return c.diskCopies[i], nil
 		}
 	}
-	return DiskCopy{}, refusal(ErrNoSuchCopy, "the disk of {node} was never copied", e.Node)
+	return DiskCopy{}, refusal(ErrNoSuchCopy, "the disk of {node} was never copied; use copy-disk first", e.Node)
 }
 
 // restoreDisk replaces the node's disk with a copy, of this or another node's disk. The
@@ -114,9 +113,9 @@ func (c *Cluster) findDiskCopy(e RestoreDisk) (DiskCopy, error) {
 func (n *Node) restoreDisk(d DiskCopy) error {
 	switch {
 	case n.rn != nil:
-		return say.Error("{name}: {value}", ErrNodeUp, n.id)
+		return refusal(ErrNodeUp, "{node} is running; crash it first", n.id)
 	case d.content == nil:
-		return refusal(ErrNoSuchCopy, "an empty DiskCopy")
+		return refusal(ErrNoSuchCopy, "the DiskCopy is empty")
 	}
 	store, durable := d.content.store.Clone(), durableMachine{}
 	if !n.config.Options.DurableMachine {

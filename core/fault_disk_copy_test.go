@@ -92,21 +92,21 @@ func TestANewNodeStartsFromAnotherOnesCopy(t *testing.T) {
 func TestCopiesThatCannotBeRestored(t *testing.T) {
 	t.Parallel()
 	w := ledWorld(t, 3, with(fresh))
-	w.requireRefused(core.CopyDisk{Node: 4}, "copy-disk 4: no such node: S4 (legal: S1 to S3)")
+	w.requireRefused(core.CopyDisk{Node: 4}, "copy-disk 4: there is no S4; the nodes are S1 to S3")
 	w.Do(core.Compact{Node: 1, Index: 1})
 	w.Do(core.CopyDisk{Node: 1})
-	w.requireRefused(core.RestoreDisk{Node: 1}, "restore-disk 1: node is up: S1")
+	w.requireRefused(core.RestoreDisk{Node: 1}, "restore-disk 1: S1 is running; crash it first")
 	w.Do(core.Crash{Node: 2})
-	w.requireRefused(core.RestoreDisk{Node: 2}, "restore-disk 2: no such copy of a disk: the disk of S2 was never copied")
-	w.requireRefused(core.RestoreDisk{Node: 2, Copy: 2}, "restore-disk 2 copy=2: no such copy of a disk: copy=2 (copies of disks so far: 1)")
+	w.requireRefused(core.RestoreDisk{Node: 2}, "restore-disk 2: the disk of S2 was never copied; use copy-disk first")
+	w.requireRefused(core.RestoreDisk{Node: 2, Copy: 2}, "restore-disk 2 copy=2: there is no copy 2; the number of copies so far is 1")
 	w.Do(core.Restart{Node: 2, Options: changed("durable-machine=false")})
 	w.Do(core.Crash{Node: 2})
 	w.requireRefused(core.RestoreDisk{Node: 2, Copy: 1},
-		"restore-disk 2 copy=1: bad configuration: S2 needs durable-machine=true: its log starts after index 1, but its snapshot covers only up to index 0")
+		"restore-disk 2 copy=1: S2 needs durable-machine=true: its log starts after index 1, but its snapshot covers only up to index 0")
 	for range core.DiskCopiesMax - 1 {
 		w.Do(core.CopyDisk{Node: 3})
 	}
-	w.requireRefused(core.CopyDisk{Node: 3}, "copy-disk 3: limit reached: 100 copies of disks (legal: 100)")
+	w.requireRefused(core.CopyDisk{Node: 3}, "copy-disk 3: a run can have at most 100 copies of disks")
 }
 
 // Histories go back in time with clones of the cluster, which must include the copies of

@@ -7,8 +7,6 @@ import (
 	"slices"
 
 	"go.etcd.io/raft/v3/raftpb"
-
-	"glassraft/core/say"
 )
 
 // This file lets one survivor form a new cluster when a majority is lost for good. Raft has
@@ -23,9 +21,9 @@ import (
 func (n *Node) forceNewCluster() error {
 	switch {
 	case n.rn != nil:
-		return say.Error("{name}: {value}", ErrNodeUp, n.id)
+		return refusal(ErrNodeUp, "{node} is running; crash it first", n.id)
 	case n.DiskHangs():
-		return say.Error("{name}: {value}", ErrDiskHangs, n.id)
+		return refusal(ErrDiskHangs, "the disk of {node} hangs; make it work again first", n.id)
 	}
 	committed, last := n.committedOnDisk()
 	old, err := n.membershipAt(committed)
@@ -39,7 +37,7 @@ func (n *Node) forceNewCluster() error {
 		return err
 	}
 	if len(entries) == 0 {
-		return refusal(ErrNothingNew, "{node} is the only member already", n.id)
+		return refusal(ErrNothingNew, "{node} is already the only member", n.id)
 	}
 	n.emit(ClusterForced{Node: n.id, Membership: old, Committed: committed, Discarded: int(last.Index - committed)})
 	n.persist(diskWrite{entries: entries, hard: HardState{

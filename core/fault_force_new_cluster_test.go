@@ -50,7 +50,7 @@ func TestOneSurvivorFormsANewCluster(t *testing.T) {
 			forced := coretest.Of[core.ClusterForced](w.Do(core.ForceNewCluster{Node: row.survivor}))
 			require.Len(t, forced, 1)
 			require.Zero(t, forced[0].Discarded)
-			w.requireRefused(core.ForceNewCluster{Node: row.survivor}, core.ForceNewCluster{Node: row.survivor}.String()+": nothing new: "+row.survivor.String()+" is the only member already")
+			w.requireRefused(core.ForceNewCluster{Node: row.survivor}, core.ForceNewCluster{Node: row.survivor}.String()+": "+row.survivor.String()+" is already the only member")
 			w.Do(core.Restart{Node: row.survivor})
 			w.Settle()
 			require.Equal(t, core.Membership{Voters: []core.NodeID{row.survivor}}, w.Node(row.survivor).Membership())
@@ -80,7 +80,7 @@ func changeOf(text string) core.ProposeConfChange {
 func TestANewClusterDiscardsWhatMayNotBeCommitted(t *testing.T) {
 	t.Parallel()
 	w := ledWorld(t, 3)
-	w.requireRefused(core.ForceNewCluster{Node: 1}, "force-new-cluster 1: node is up: S1")
+	w.requireRefused(core.ForceNewCluster{Node: 1}, "force-new-cluster 1: S1 is running; crash it first")
 	w.Propose(1, "set x 5")
 	w.Do(core.Ready{Node: 1})
 	w.Do(core.Crash{Node: 1})

@@ -106,11 +106,11 @@ func TestTimePassesForOthersWhileANodeIsPaused(t *testing.T) {
 		core.Read{Node: 2, Key: "x"}, core.Ready{Node: 2}, core.AppendThread{Node: 2}, core.ApplyThread{Node: 2}, core.Pause{Node: 2},
 		core.TakeSnapshot{Node: 2}, core.ForgetLeader{Node: 2}, core.ReportUnreachable{Node: 2, Peer: 1},
 	} {
-		text := e.String() + ": node is paused: S2"
+		text := "S2 is paused; resume it first"
 		if e.Kind() == core.KindDeliver {
-			text += "; the message waits"
+			text = "the message must wait: " + text
 		}
-		w.requireRefused(e, text)
+		w.requireRefused(e, e.String()+": "+text)
 	}
 	w.RunFor(500 * core.Millisecond)
 	require.Equal(t, clock, n.Clock())
@@ -185,7 +185,7 @@ func TestPowerCutStopsEveryoneAndTheDisksSurvive(t *testing.T) {
 	w.Elect(3)
 	w.requireValue("x", "5", 1, 2, 3)
 	w.Do(core.PowerCut{})
-	w.requireRefused(core.PowerCut{}, "power-cut: node is down: every node is down")
+	w.requireRefused(core.PowerCut{}, "power-cut: every node is already down")
 }
 
 func TestWipedDiskIsAsNew(t *testing.T) {
@@ -193,7 +193,7 @@ func TestWipedDiskIsAsNew(t *testing.T) {
 	w := ledWorld(t, 3, with(durable))
 	w.Propose(1, "set x 5")
 	w.Settle()
-	w.requireRefused(core.WipeDisk{Node: 2}, "wipe-disk 2: node is up: S2")
+	w.requireRefused(core.WipeDisk{Node: 2}, "wipe-disk 2: S2 is running; crash it first")
 	w.Do(core.Crash{Node: 2})
 	w.Do(core.WipeDisk{Node: 2})
 	w.Do(core.Restart{Node: 2})
@@ -220,7 +220,7 @@ func TestWrongClocks(t *testing.T) {
 	require.Equal(t, 5, w.Node(1).Behind(w.Node(1).Clock()+10*core.Millisecond))
 	for _, speed := range []core.Permille{0, -5, core.SpeedMin - 1, core.SpeedMax + 1} {
 		e := core.SetClock{Node: 1, Speed: speed}
-		w.requireRefused(e, e.String()+": out of range: speed "+speed.String()+" (legal: 1% to 1000%)")
+		w.requireRefused(e, e.String()+": speed must be from 1% to 1000%, but is "+speed.String())
 	}
 	require.Equal(t, core.Permille(500), w.Node(1).ClockSpeed())
 }
@@ -249,9 +249,9 @@ func TestWaitPassesOverWhatIsDue(t *testing.T) {
 	w.Do(core.Wait{Until: 100 * core.Millisecond})
 	require.Equal(t, 100*core.Millisecond, w.C.Now())
 	require.Contains(t, w.C.InFlight(), m, "it is late")
-	w.requireRefused(core.Wait{Until: 100 * core.Millisecond}, "wait until-us=100000: out of range: 100ms (legal: later than 100ms, at most 31536000000ms)")
+	w.requireRefused(core.Wait{Until: 100 * core.Millisecond}, "wait until-us=100000: cannot wait until 100ms; give a time after 100ms (the current time), and up to 31536000000ms")
 	// A longer wait would make several elections due at once.
-	w.requireRefused(core.Wait{Until: 5000 * core.Millisecond}, "wait until-us=5000000: out of range: 5000ms (legal: up to 293ms, when a timer of S1 fires)")
+	w.requireRefused(core.Wait{Until: 5000 * core.Millisecond}, "wait until-us=5000000: cannot wait until 5000ms, because a timer of S1 fires at 293ms; to let timers fire, use run for")
 	w.Do(core.PowerCut{})
 	w.Do(core.Wait{Until: 5000 * core.Millisecond})
 }

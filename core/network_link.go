@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-
-	"glassraft/core/say"
 )
 
 // Permille is a ratio in thousandths: a probability, or a speed relative to normal. 1000 is 100%.
@@ -24,7 +22,7 @@ func ParsePermille(s string) (Permille, error) {
 	t, err2 := strconv.ParseUint("0"+tenth, 10, 8)
 	p := Permille(w*10 + t)
 	if !isPercent || err1 != nil || err2 != nil || p.String() != s {
-		return 0, refusal(ErrMalformed, "share {text} (legal: percent like 5% or 12.5%)", fmt.Sprintf("%q", s))
+		return 0, refusal(ErrMalformed, "expected a percentage such as 5% or 12.5%, but found {text}", fmt.Sprintf("%q", s))
 	}
 	return p, nil
 }
@@ -42,10 +40,10 @@ type Link struct {
 	Reorder   Permille // fraction of messages that arrive later, by up to 3*LatencyMax, while others overtake them
 }
 
-// Validate returns ErrConfig, with the field, its value and the legal values, if a
+// Validate returns ErrConfig, with the field, its value and the valid values, if a
 // setting is invalid.
 func (l Link) Validate() error {
-	if err := validateDelayRange("latency", l.LatencyMin, l.LatencyMax); err != nil {
+	if err := validateDelayRange("latency", "latency", l.LatencyMin, l.LatencyMax); err != nil {
 		return err
 	}
 	for _, rate := range []struct {
@@ -53,7 +51,7 @@ func (l Link) Validate() error {
 		of   Permille
 	}{{"loss", l.Loss}, {"duplicate", l.Duplicate}, {"reorder", l.Reorder}} {
 		if rate.of < 0 || rate.of > 1000 {
-			return argumentRefusal(rate.name, ErrConfig, "{setting}={share} (legal: 0% to 100%)", say.Verbatim(rate.name), rate.of)
+			return rangeRefusal(rate.name, ErrConfig, rate.of, Permille(0), Permille(1000))
 		}
 	}
 	return nil

@@ -240,7 +240,7 @@ func TestAWriteWithASnapshotIsKeptAsAWholeOrNotAtAll(t *testing.T) {
 		return snapshot
 	}, func() { require.True(t, w.Next()) })
 	w.requireRefused(core.Crash{Node: 3, How: core.CrashTorn, Keep: 1},
-		"crash 3 how=torn keep=1: out of range: keep=1 (legal: 0 or 2; a write with a snapshot is kept as a whole or not at all)")
+		"crash 3 how=torn keep=1: keep must be 0 or 2, because a write with a snapshot is kept whole or not at all")
 	w.Do(core.Crash{Node: 3, How: core.CrashTorn, Keep: 2})
 	require.EqualValues(t, 6, w.Node(3).Disk().SnapshotIndex())
 	w.Do(core.Restart{Node: 3})

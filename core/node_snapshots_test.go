@@ -64,7 +64,7 @@ func TestNoSnapshotOfEntriesThatAreNotOnDisk(t *testing.T) {
 	w.Do(core.SetDisk{Node: 2, Speed: core.SpeedMin})
 	w.Propose(1, "set x 5")
 	w.RunUntil(func() bool { return w.Value(2, "x") == "5" })
-	w.requireRefused(core.TakeSnapshot{Node: 2}, "snapshot 2: out of range: S2 has applied up to 2 and has a log up to 1 on disk")
+	w.requireRefused(core.TakeSnapshot{Node: 2}, "snapshot 2: S2 cannot take a snapshot at index 2, because the log on its disk ends at 1")
 	require.ErrorIs(t, w.Node(2).CheckSnapshot(), core.ErrOutOfRange)
 	for drawn := range uint64(500) {
 		e, _ := schedule.Chaos(w.C, drawn, 1)
@@ -82,13 +82,13 @@ func TestCompactBounds(t *testing.T) {
 	w := ledWorld(t, 1)
 	w.Propose(1, "set x 5")
 	w.Settle()
-	w.requireRefused(core.Compact{Node: 1, Index: 1}, "compact 1 1: out of range: compact S1 to 1 (its snapshot covers up to 0)")
+	w.requireRefused(core.Compact{Node: 1, Index: 1}, "compact 1 1: S1 has no snapshot; take one first")
 	w.Do(core.TakeSnapshot{Node: 1})
-	w.requireRefused(core.Compact{Node: 1, Index: 3}, "compact 1 3: out of range: compact S1 to 3 (its snapshot covers up to 2)")
-	w.requireRefused(core.Compact{Node: 1, Index: 0}, "compact 1 0: nothing new: the log of S1 starts at 1")
-	w.requireRefused(core.TakeSnapshot{Node: 1}, "snapshot 1: nothing new: S1 has applied up to 2 and has a snapshot of 2")
+	w.requireRefused(core.Compact{Node: 1, Index: 3}, "compact 1 3: S1 can compact only what its snapshot covers, which is up to index 2")
+	w.requireRefused(core.Compact{Node: 1, Index: 0}, "compact 1 0: there is nothing to compact, because the log of S1 starts at index 1")
+	w.requireRefused(core.TakeSnapshot{Node: 1}, "snapshot 1: S1 has applied nothing after index 2, so a snapshot would add nothing")
 	w.Do(core.Compact{Node: 1, Index: 2})
-	w.requireRefused(core.Compact{Node: 1, Index: 2}, "compact 1 2: nothing new: the log of S1 starts at 3")
+	w.requireRefused(core.Compact{Node: 1, Index: 2}, "compact 1 2: there is nothing to compact, because the log of S1 starts at index 3")
 }
 
 // A node that campaigns searches the entries that the library does not know to be applied
@@ -103,7 +103,7 @@ func TestCompactNoFurtherThanTheLibraryKnowsOfApplied(t *testing.T) {
 	}))
 	w.Do(core.TakeSnapshot{Node: 2})
 	require.EqualValues(t, 1, w.Node(2).Compactable())
-	w.requireRefused(core.Compact{Node: 2, Index: 2}, "compact 2 2: out of range: compact S2 to 2 (the library knows that entries up to 1 are applied)")
+	w.requireRefused(core.Compact{Node: 2, Index: 2}, "compact 2 2: S2 can compact only up to index 1, the last that raft knows to be applied")
 	w.Do(core.Campaign{Node: 2})
 	w.deliverLocal()
 	require.EqualValues(t, 2, w.Node(2).Compactable())
@@ -339,9 +339,9 @@ func TestCompactBoundsWithFreshSnapshots(t *testing.T) {
 	w.Propose(1, "set x 5")
 	w.Settle()
 	w.Propose(1, "set x 6")
-	w.requireRefused(core.Compact{Node: 1, Index: 3}, "compact 1 3: out of range: compact S1 to 3 (its snapshot covers up to 2)")
+	w.requireRefused(core.Compact{Node: 1, Index: 3}, "compact 1 3: S1 can compact only what its snapshot covers, which is up to index 2")
 	require.Equal(t, core.Effects{core.Compacted{Node: 1, ID: core.LogID{Term: 1, Index: 2}}}, w.Do(core.Compact{Node: 1, Index: 2}))
-	w.requireRefused(core.Compact{Node: 1, Index: 2}, "compact 1 2: nothing new: the log of S1 starts at 3")
+	w.requireRefused(core.Compact{Node: 1, Index: 2}, "compact 1 2: there is nothing to compact, because the log of S1 starts at index 3")
 	w.Settle()
 	w.requireValue("x", "6", 1)
 
@@ -349,7 +349,7 @@ func TestCompactBoundsWithFreshSnapshots(t *testing.T) {
 	w = ledWorld(t, 3, with(func(o *core.Options) { o.FreshSnapshots = true }))
 	w.Propose(1, "set x 5")
 	w.Settle()
-	w.requireRefused(core.Compact{Node: 1, Index: 2}, "compact 1 2: out of range: compact S1 to 2 (its snapshot covers up to 0)")
+	w.requireRefused(core.Compact{Node: 1, Index: 2}, "compact 1 2: S1 has no snapshot; take one first")
 }
 
 // With Options.ReportSnapshots off, the leader waits for the follower's own response.

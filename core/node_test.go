@@ -80,12 +80,13 @@ func TestNodeMethodsOfANodeThatIsDown(t *testing.T) {
 	_, err = n.Read("x")
 	require.ErrorIs(t, err, core.ErrNodeDown)
 	for name, err := range map[string]error{
-		"tick": n.Tick(1), "campaign": n.Campaign(), "ready": n.Ready(), "crash": n.Crash(core.CrashLost, 0),
+		"tick": n.Tick(1), "campaign": n.Campaign(), "ready": n.Ready(),
 		"step": n.Step(&core.Message{}), "transfer": n.TransferLeader(1), "report": n.ReportSnapshot(1, true),
 		"snapshot": n.TakeSnapshot(), "compact": n.Compact(1),
 	} {
-		require.EqualError(t, err, "node is down: S1", name)
+		require.EqualError(t, err, "S1 is down; restart it first", name)
 	}
+	require.EqualError(t, n.Crash(core.CrashLost, 0), "S1 is already down")
 	require.Zero(t, n.Behind(core.Millisecond))
 	require.NoError(t, n.Restart(7*core.Millisecond, core.OptionChanges{}))
 	require.Equal(t, 7*core.Millisecond, n.Clock())
@@ -102,8 +103,8 @@ func TestNewNodeTurnsThePanicsOfTheLibraryIntoErrors(t *testing.T) {
 		config core.NodeConfig
 		text   string
 	}{
-		{"no id", core.NodeConfig{}, "bad configuration: cannot use none as id"},
-		{"id of a storage thread", core.NodeConfig{ID: core.NodeID(uint64(raft.LocalAppendThread))}, "bad configuration: cannot use local target as id"},
+		{"no id", core.NodeConfig{}, "raft cannot start: cannot use none as id"},
+		{"id of a storage thread", core.NodeConfig{ID: core.NodeID(uint64(raft.LocalAppendThread))}, "raft cannot start: cannot use local target as id"},
 		{"voter and learner", core.NodeConfig{ID: 1, Membership: core.Membership{Voters: coretest.IDs(1), Learners: coretest.IDs(1)}}, ""},
 		{"joint for no reason", core.NodeConfig{ID: 1, Membership: core.Membership{Voters: coretest.IDs(1), LearnersNext: coretest.IDs(1)}}, ""},
 	} {

@@ -21,7 +21,7 @@ import (
 // message that it receives (raft's traceReceiveMessage). The run is otherwise the same.
 func (c *Cluster) TraceLibrary(receive func(event []byte)) error {
 	if c.events > 0 {
-		return fmt.Errorf("%w: a trace that begins after %d events (legal: before the first)", ErrOutOfRange, c.events)
+		return fmt.Errorf("a trace must begin before the first event, but there have been %d%.0w", c.events, ErrOutOfRange)
 	}
 	c.trace = receive
 	return nil

@@ -54,7 +54,7 @@ func TestClientsWriteAndReadUntilTheyAreDone(t *testing.T) {
 	}
 	require.Greater(t, reads, 10)
 	require.Less(t, reads, 40)
-	w.requireRefused(core.ClientAct{Client: 1}, "client 1: nothing new: c1 has done all its operations")
+	w.requireRefused(core.ClientAct{Client: 1}, "client 1: c1 has done all its operations")
 }
 
 func TestClientThatHearsNothingTriesAgainElsewhereWithTheSameSequence(t *testing.T) {

@@ -1,8 +1,8 @@
 package core
 
 import (
-	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"glassraft/core/say"
@@ -203,7 +203,7 @@ func parseRules(text string) (Rules, error) {
 	for _, name := range strings.Split(text, ",") {
 		i := slices.Index(everyRule.names(), name)
 		if i < 0 {
-			return 0, fmt.Errorf("%w: rule %q (legal: %s)", ErrMalformed, name, ruleNames())
+			return 0, refusal(ErrMalformed, "unknown rule {name}; expected {choices}", strconv.Quote(name), ruleNames())
 		}
 		s |= 1 << i
 	}
@@ -212,13 +212,13 @@ func parseRules(text string) (Rules, error) {
 
 // ruleNames lists the valid names of rules, for error messages.
 func ruleNames() string {
-	return noRulesText + ", or with commas between them " + strings.Join(everyRule.names(), ", ")
+	return noRulesText + ", or a comma-separated list of " + strings.Join(everyRule.names(), ", ")
 }
 
 // validate returns ErrConfig if the set has a bit that stands for no rule.
 func (s Rules) validate() error {
 	if s > everyRule {
-		return ArgumentError{"without", fmt.Errorf("%w: rules %#x (legal: 0 to %#x)", ErrConfig, uint32(s), uint32(everyRule))}
+		return rangeRefusal("without", ErrConfig, uint32(s), 0, uint32(everyRule))
 	}
 	return nil
 }

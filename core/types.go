@@ -51,7 +51,7 @@ func (b BasicNode) Encode() []byte { return []byte(b.Addr) }
 // UTF-8.
 func DecodeBasicNode(context []byte) (BasicNode, error) {
 	if !utf8.Valid(context) {
-		return BasicNode{}, fmt.Errorf("%w: address %q is not UTF-8", ErrMalformed, context)
+		return BasicNode{}, fmt.Errorf("the address %q is not valid UTF-8%.0w", context, ErrMalformed)
 	}
 	return BasicNode{Addr: string(context)}, nil
 }
@@ -142,7 +142,7 @@ func ParseMsgID(s string) (MsgID, error) {
 	}
 	// Accept only the spelling that String returns.
 	if !dotted || err1 != nil || err2 != nil || err3 != nil || from == 0 || seq == 0 || id.String() != s {
-		return MsgID{}, fmt.Errorf("%w: message %q (a message is named like 1.17: sender, dot, number)", ErrMalformed, s)
+		return MsgID{}, fmt.Errorf("expected a message ID such as 1.17 (S1's 17th message), but found %q%.0w", s, ErrMalformed)
 	}
 	return id, nil
 }

@@ -10,6 +10,8 @@ import (
 	"go.etcd.io/raft/v3/confchange"
 	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
+
+	"glassraft/core/say"
 )
 
 // Raft returns the entry in the library's type.
@@ -27,7 +29,7 @@ func (e LogEntry) Raft() *raftpb.Entry {
 func LogEntryOf(e *raftpb.Entry) (LogEntry, error) {
 	kind := e.GetType()
 	if kind < raftpb.EntryNormal || kind > raftpb.EntryConfChangeV2 {
-		return LogEntry{}, fmt.Errorf("%w: entry of unknown type %d", ErrMalformed, kind)
+		return LogEntry{}, fmt.Errorf("the entry has the unknown type %d%.0w", kind, ErrMalformed)
 	}
 	return LogEntry{
 		ID:   LogID{Term: Term(e.GetTerm()), Index: Index(e.GetIndex())},
@@ -44,7 +46,7 @@ func (e LogEntry) Encode() ([]byte, error) { return proto.Marshal(e.Raft()) }
 func DecodeLogEntry(b []byte) (LogEntry, error) {
 	e := &raftpb.Entry{}
 	if err := proto.Unmarshal(b, e); err != nil {
-		return LogEntry{}, fmt.Errorf("%w: entry: %w", ErrMalformed, err)
+		return LogEntry{}, fmt.Errorf("the entry cannot be decoded: %w%.0w", err, ErrMalformed)
 	}
 	return LogEntryOf(e)
 }
@@ -151,7 +153,7 @@ var transitionNames = [...]string{"auto", "implicit", "explicit"}
 func (t Transition) String() string { return enumName("transition", t, transitionNames[:]) }
 
 func ParseTransition(s string) (Transition, error) {
-	return parseEnum[Transition]("transition", s, transitionNames[:])
+	return parseEnum[Transition](s, transitionNames[:])
 }
 
 // ConfChange is a configuration change: a raftpb.ConfChangeV2 or, with V1, the older
@@ -171,18 +173,18 @@ type ConfChange struct {
 // the transition or the address is invalid.
 func (c ConfChange) Raft() (raftpb.ConfChangeI, error) {
 	if int(c.Transition) >= len(transitionNames) {
-		return nil, argumentRefusal("transition", ErrMalformed, "{value} (legal: {choices})", c.Transition, strings.Join(transitionNames[:], ", "))
+		return nil, argumentRefusal("transition", ErrMalformed, "unknown value {value}; expected {choices}", c.Transition, say.Alternatives(transitionNames[:]))
 	}
 	if _, err := DecodeBasicNode(c.Node.Encode()); err != nil {
 		return nil, ArgumentError{"addr", err}
 	}
 	changes, err := raftpb.ConfChangesFromString(c.Changes)
 	if err != nil {
-		return nil, argumentRefusal("changes", ErrMalformed, "changes {changes}: {error} (legal: v1 l1 r1 u1)", fmt.Sprintf("%q", c.Changes), err)
+		return nil, argumentRefusal("changes", ErrMalformed, "expected changes such as v4 (make S4 a voter), l5 (make S5 a learner) or r1 (remove S1), but found {changes}", fmt.Sprintf("%q", c.Changes))
 	}
 	for _, ch := range changes {
 		if id := ch.GetNodeId(); id == 0 || id > NodesMax {
-			return nil, argumentRefusal("changes", ErrMalformed, "changes {changes}: node {node} (legal: 1 to {limit})", fmt.Sprintf("%q", c.Changes), id, NodesMax)
+			return nil, argumentRefusal("changes", ErrMalformed, "there can be no {node}; nodes are numbered from 1 to {limit}", nodeName(NodeID(id)), NodesMax)
 		}
 	}
 	var context []byte
@@ -191,7 +193,7 @@ func (c ConfChange) Raft() (raftpb.ConfChangeI, error) {
 	}
 	if c.V1 {
 		if len(changes) != 1 || c.Transition != TransitionAuto {
-			return nil, argumentRefusal("changes", ErrMalformed, "changes {changes}: a v1 change has exactly one operation and no transition", fmt.Sprintf("%q", c.Changes))
+			return nil, argumentRefusal("changes", ErrMalformed, "with v1=true, give exactly one change and no transition")
 		}
 		return &raftpb.ConfChange{Type: changes[0].Type, NodeId: changes[0].NodeId, Context: context}, nil
 	}
@@ -228,7 +230,7 @@ func ConfChangeOf(e LogEntry) (ConfChange, error) {
 	}
 	t := v2.GetTransition()
 	if t < 0 || int(t) >= len(transitionNames) {
-		return ConfChange{}, fmt.Errorf("%w: unknown transition %d", ErrMalformed, t)
+		return ConfChange{}, fmt.Errorf("the change has the unknown transition %d%.0w", t, ErrMalformed)
 	}
 	return ConfChange{
 		Transition: Transition(t),
@@ -249,10 +251,10 @@ func decodeConfChange(e LogEntry) (raftpb.ConfChangeI, error) {
 	case EntryConfChangeV2:
 		m = &raftpb.ConfChangeV2{}
 	default:
-		return nil, fmt.Errorf("%w: entry %s carries no configuration change", ErrMalformed, e.ID)
+		return nil, fmt.Errorf("entry %s is not a configuration change%.0w", e.ID, ErrMalformed)
 	}
 	if err := proto.Unmarshal(e.Data, m); err != nil {
-		return nil, fmt.Errorf("%w: configuration change in entry %s: %w", ErrMalformed, e.ID, err)
+		return nil, fmt.Errorf("the configuration change in entry %s cannot be decoded: %w%.0w", e.ID, err, ErrMalformed)
 	}
 	return m, nil
 }

@@ -188,13 +188,13 @@ func TestMalformedBytesAreErrors(t *testing.T) {
 		bytes []byte
 		text  string // the start of the error
 	}{
-		{"entry cut short", decode, []byte{0x08}, "malformed: entry: "},
-		{"entry of noise", decode, []byte("noise\xff"), "malformed: entry: "},
-		{"change cut short", change(core.EntryConfChangeV2), []byte{0x08}, "malformed: configuration change in entry 2/7: "},
-		{"v1 change cut short", change(core.EntryConfChange), []byte{0x08}, "malformed: configuration change in entry 2/7: "},
-		{"change in a normal entry", change(core.EntryNormal), nil, "malformed: entry 2/7 carries no configuration change"},
-		{"change whose address is not UTF-8", change(core.EntryConfChange), badContext, `malformed: address "\xff" is not UTF-8`},
-		{"address that is not UTF-8", func(b []byte) error { _, err := core.DecodeBasicNode(b); return err }, []byte("a\xc3"), `malformed: address "a\xc3" is not UTF-8`},
+		{"entry cut short", decode, []byte{0x08}, "the entry cannot be decoded: "},
+		{"entry of noise", decode, []byte("noise\xff"), "the entry cannot be decoded: "},
+		{"change cut short", change(core.EntryConfChangeV2), []byte{0x08}, "the configuration change in entry 2/7 cannot be decoded: "},
+		{"v1 change cut short", change(core.EntryConfChange), []byte{0x08}, "the configuration change in entry 2/7 cannot be decoded: "},
+		{"change in a normal entry", change(core.EntryNormal), nil, "entry 2/7 is not a configuration change"},
+		{"change whose address is not UTF-8", change(core.EntryConfChange), badContext, `the address "\xff" is not valid UTF-8`},
+		{"address that is not UTF-8", func(b []byte) error { _, err := core.DecodeBasicNode(b); return err }, []byte("a\xc3"), `the address "a\xc3" is not valid UTF-8`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
@@ -208,15 +208,15 @@ func TestMalformedBytesAreErrors(t *testing.T) {
 func TestValuesThatNoVersionOfTheLibraryKnowsAreErrors(t *testing.T) {
 	t.Parallel()
 	_, err := core.LogEntryOf(&raftpb.Entry{Type: raftpb.EntryType(3).Enum()})
-	require.EqualError(t, err, "malformed: entry of unknown type 3")
+	require.EqualError(t, err, "the entry has the unknown type 3")
 	_, err = core.LogEntryOf(&raftpb.Entry{Type: raftpb.EntryType(-1).Enum()})
-	require.EqualError(t, err, "malformed: entry of unknown type -1")
+	require.EqualError(t, err, "the entry has the unknown type -1")
 	_, err = core.DecodeLogEntry(protoVarint(1, 9))
-	require.EqualError(t, err, "malformed: entry of unknown type 9")
+	require.EqualError(t, err, "the entry has the unknown type 9")
 	change, err := proto.Marshal(&raftpb.ConfChangeV2{Transition: raftpb.ConfChangeTransition(7).Enum()})
 	require.NoError(t, err)
 	_, err = core.ConfChangeOf(core.LogEntry{Kind: core.EntryConfChangeV2, Data: change})
-	require.EqualError(t, err, "malformed: unknown transition 7")
+	require.EqualError(t, err, "the change has the unknown transition 7")
 }
 
 func TestConfChangeTextErrors(t *testing.T) {
@@ -226,13 +226,13 @@ func TestConfChangeTextErrors(t *testing.T) {
 		change core.ConfChange
 		text   string
 	}{
-		{"unknown operation", core.ConfChange{Changes: "x4"}, `malformed: changes "x4": unknown input: x4 (legal: v1 l1 r1 u1)`},
-		{"no number", core.ConfChange{Changes: "v"}, `malformed: changes "v": unknown token v (legal: v1 l1 r1 u1)`},
-		{"not a number", core.ConfChange{Changes: "v1 vx"}, `malformed: changes "v1 vx": strconv.ParseUint: parsing "x": invalid syntax (legal: v1 l1 r1 u1)`},
-		{"node 0", core.ConfChange{Changes: "v0"}, `malformed: changes "v0": node 0 (legal: 1 to 25)`},
-		{"v1 with two operations", core.ConfChange{Changes: "v1 v2", V1: true}, `malformed: changes "v1 v2": a v1 change has exactly one operation and no transition`},
-		{"v1 without operation", core.ConfChange{V1: true}, `malformed: changes "": a v1 change has exactly one operation and no transition`},
-		{"v1 with a transition", core.ConfChange{Changes: "v1", V1: true, Transition: core.TransitionExplicit}, `malformed: changes "v1": a v1 change has exactly one operation and no transition`},
+		{"unknown operation", core.ConfChange{Changes: "x4"}, `expected changes such as v4 (make S4 a voter), l5 (make S5 a learner) or r1 (remove S1), but found "x4"`},
+		{"no number", core.ConfChange{Changes: "v"}, `expected changes such as v4 (make S4 a voter), l5 (make S5 a learner) or r1 (remove S1), but found "v"`},
+		{"not a number", core.ConfChange{Changes: "v1 vx"}, `expected changes such as v4 (make S4 a voter), l5 (make S5 a learner) or r1 (remove S1), but found "v1 vx"`},
+		{"node 0", core.ConfChange{Changes: "v0"}, `there can be no S0; nodes are numbered from 1 to 25`},
+		{"v1 with two operations", core.ConfChange{Changes: "v1 v2", V1: true}, `with v1=true, give exactly one change and no transition`},
+		{"v1 without operation", core.ConfChange{V1: true}, `with v1=true, give exactly one change and no transition`},
+		{"v1 with a transition", core.ConfChange{Changes: "v1", V1: true, Transition: core.TransitionExplicit}, `with v1=true, give exactly one change and no transition`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
@@ -265,7 +265,7 @@ func TestTransitionTextRoundTrip(t *testing.T) {
 		require.Equal(t, tr, back)
 	}
 	_, err := core.ParseTransition("joint")
-	require.EqualError(t, err, `malformed: transition "joint" (legal: auto, implicit, explicit)`)
+	require.EqualError(t, err, `unknown value "joint"; expected auto, implicit or explicit`)
 }
 
 func FuzzDecodeLogEntry(f *testing.F) {

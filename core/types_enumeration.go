@@ -3,7 +3,9 @@ package core
 import (
 	"fmt"
 	"slices"
-	"strings"
+	"strconv"
+
+	"glassraft/core/say"
 )
 
 // Helpers for enumerations whose values count from 0 and have names.
@@ -26,9 +28,9 @@ func enumName[T ~uint8](typeName string, value T, names []string) string {
 }
 
 // parseEnum returns the value with this name. It returns ErrMalformed if there is none.
-func parseEnum[T ~uint8](typeName, text string, names []string) (T, error) {
+func parseEnum[T ~uint8](text string, names []string) (T, error) {
 	if i := slices.Index(names, text); i >= 0 {
 		return T(i), nil
 	}
-	return 0, fmt.Errorf("%w: %s %q (legal: %s)", ErrMalformed, typeName, text, strings.Join(names, ", "))
+	return 0, refusal(ErrMalformed, "unknown value {value}; expected {choices}", strconv.Quote(text), say.Alternatives(names))
 }

@@ -33,7 +33,7 @@ func TestMsgIDHasOneSpelling(t *testing.T) {
 		require.ErrorIs(t, err, core.ErrMalformed, "%q", text)
 	}
 	_, err := core.ParseMsgID("S1-17")
-	require.EqualError(t, err, `malformed: message "S1-17" (a message is named like 1.17: sender, dot, number)`)
+	require.EqualError(t, err, `expected a message ID such as 1.17 (S1's 17th message), but found "S1-17"`)
 }
 
 func FuzzParseMsgID(f *testing.F) {

@@ -185,7 +185,7 @@ func (c *Challenge) runSetup(watch func(*history.History) error) error {
 	r.Mute()
 	r.Watch(func(int) error {
 		if h := r.History(); h.Len() > eventsMax/2 || h.Work() > workMax {
-			return fmt.Errorf("%w: the challenge's setup takes too long; make it shorter", core.ErrLimit)
+			return fmt.Errorf("the challenge's setup takes too long; make it shorter%.0w", core.ErrLimit)
 		}
 		if watch == nil {
 			return nil

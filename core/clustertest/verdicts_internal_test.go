@@ -106,8 +106,8 @@ func TestLinksMayBeThatWayAlready(t *testing.T) {
 	c.Partition(1)
 	c.Partition(1)
 	require.NotEqual(t, core.NodeID(1), c.WaitForLeader())
-	requireFailure(t, "^heal: nothing new", func(t testing.TB) { New(t, 3).Play("heal") })
-	requireFailure(t, "no such node", func(t testing.TB) { New(t, 3).Partition(4) })
+	requireFailure(t, "^heal: there is no cut link", func(t testing.TB) { New(t, 3).Play("heal") })
+	requireFailure(t, "there is no S4", func(t testing.TB) { New(t, 3).Partition(4) })
 }
 
 func TestWaitForLeaderWaitsOutAHandOver(t *testing.T) {

@@ -257,7 +257,7 @@ func TestSeekToNowhereIsRefused(t *testing.T) {
 		require.ErrorIs(t, err, history.ErrNoSuchEvent)
 		require.Equal(t, before, look(h))
 	}
-	require.EqualError(t, h.Seek(3), "no such event: 3 (legal: 0 to 2)")
+	require.EqualError(t, h.Seek(3), "no such event: 3; the events are 0 to 2")
 }
 
 func TestAnEventThatIsNotPossibleLeavesEverythingAsItWas(t *testing.T) {
@@ -347,8 +347,8 @@ func TestTraceOfStopsAtAnEventThatIsNotPossible(t *testing.T) {
 	t.Parallel()
 	trace := string(history.TraceOf(core.Defaults(), []core.Event{add, core.Crash{Node: 1}, core.Crash{Node: 1}, campaign}))
 	require.Contains(t, trace, "2 [0ms] crash 1\n  S1 crashed\n")
-	require.Regexp(t, `\nerror: crash 1: node is down: S1\n$`, trace)
-	require.Equal(t, "error: bad configuration: tick interval 0ms (legal: 0.001ms to 1000ms)\n", string(history.TraceOf(core.Config{}, nil)))
+	require.Regexp(t, `\nerror: crash 1: S1 is already down\n$`, trace)
+	require.Equal(t, "error: the tick interval must be from 0.001ms to 1000ms, but is 0ms\n", string(history.TraceOf(core.Config{}, nil)))
 }
 
 // walk moves randomly through a new history and calls visit after each step.

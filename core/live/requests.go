@@ -25,7 +25,7 @@ func (n *Node) Write(ctx context.Context, request string) (fsm.Response, error) 
 
 func checkSize(what, text string) error {
 	if len(text) == 0 || len(text) > core.RequestBytesMax {
-		return refused("the %s has %d bytes (legal: 1 to %d)", what, len(text), core.RequestBytesMax)
+		return refused("a %s must be 1 to %d bytes long, but this one has %d", what, core.RequestBytesMax, len(text))
 	}
 	return nil
 }

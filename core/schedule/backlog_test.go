@@ -82,7 +82,7 @@ func TestAFrozenNodeGetsItsOldestMessagesAndCatchesUp(t *testing.T) {
 		require.EqualValues(t, 3, lost.Message.To())
 	}
 	_, err := w.C.Do(core.Deliver{Msg: oldest.ID})
-	require.ErrorContains(t, err, "the message waits")
+	require.ErrorContains(t, err, "the message must wait")
 
 	w.Do(core.Resume{Node: 3})
 	pass(second)

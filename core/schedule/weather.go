@@ -3,7 +3,6 @@ package schedule
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -34,7 +33,7 @@ func ParseHostility(s string) (Hostility, error) {
 	if i := slices.Index(hostilityNames[:], s); i >= 0 {
 		return Hostility(i), nil
 	}
-	return 0, fmt.Errorf("%w: hostility %q (legal: %s)", core.ErrMalformed, s, strings.Join(hostilityNames[:], ", "))
+	return 0, fmt.Errorf("expected %s, but found %q%.0w", say.Alternatives(hostilityNames[:]), s, core.ErrMalformed)
 }
 
 // Weather is deterministic fault injection. For each moment, it prescribes which nodes are up, which links are cut, and

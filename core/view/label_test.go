@@ -224,10 +224,10 @@ func TestLabelsOfEntriesThatAreMalformed(t *testing.T) {
 	e, _ := s.node(1).Log.At(2)
 	require.Equal(t, view.KindConfiguration, e.Kind)
 	require.Equal(t, "?", e.Label)
-	require.Contains(t, e.Text, "malformed: configuration change in entry 1/2")
+	require.Contains(t, e.Text, "configuration change in entry 1/2")
 	e, _ = s.node(1).Log.At(3)
 	require.Equal(t, "?", e.Label)
-	require.Equal(t, "malformed: entry of unknown type 9", e.Text)
+	require.Equal(t, "the entry has the unknown type 9", e.Text)
 }
 
 func TestLongRequestsAreClippedInSentencesOnly(t *testing.T) {

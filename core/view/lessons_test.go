@@ -155,7 +155,7 @@ func TestLessons(t *testing.T) {
 				s.lines(strings.Split(d.Input, "\n")...)
 				return s.said.String()
 			}
-			d.Fatalf(t, "unknown directive %q (legal: config, before, show)", d.Cmd)
+			d.Fatalf(t, "unknown directive %q (expected config, before, show)", d.Cmd)
 			return ""
 		})
 	})

@@ -27,7 +27,7 @@ func TestAPI(t *testing.T) {
 			{`load(1)`, "load: takes one text"},
 			{`load("a", "b")`, "load: takes one text"},
 			{`load("add-nodes 3 voters=(1,2,3)\ncamapign 1\n")`, `load: script:2: unknown command "camapign" (did you mean campaign?)`},
-			{`load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncrash 7\n")`, "load: script:3: crash 7: no such node: S7"},
+			{`load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncrash 7\n")`, "load: script:3: crash 7: there is no S7"},
 			{`load("glassraft 2\n")`, `load: script:1: unknown script version "2"`},
 			{`do()`, "do: takes one text"},
 			{`do("")`, `do: unknown command ""`},

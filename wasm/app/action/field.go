@@ -108,27 +108,18 @@ func FieldError(field string, template say.Text, values ...any) error {
 	return core.ArgumentError{Argument: field, Err: say.Error(template, values...)}
 }
 
-// errorClasses are those of package core's sentinel errors whose text a form omits. It shows only the details that
-// follow that text.
-var errorClasses = []error{core.ErrMalformed, core.ErrOutOfRange, core.ErrConfig, core.ErrLimit, core.ErrNothingNew, core.ErrNothingPending}
-
-// Reason returns the text that a form shows for an error. It strips the rejected command and the errorClasses prefix.
+// Reason returns the text that a form shows for an error. It leaves out the rejected command.
 func Reason(err error) string {
 	if about, is := errors.AsType[core.ArgumentError](err); is {
 		err = about.Err
+	} else if refusal, is := errors.AsType[*core.RefusalError](err); is {
+		err = refusal
 	}
 	// Only the "Run until" form can fail with ErrExpectation.
 	if _, why, _ := strings.Cut(err.Error(), ": "); errors.Is(err, script.ErrExpectation) {
 		return say.Fill("it didn’t become true, so the run hasn’t moved. At the end of the attempt: {reason}", why)
 	}
-	text := err.Error()
-	for _, class := range errorClasses {
-		if _, details, found := strings.Cut(text, class.Error()+": "); found && errors.Is(err, class) {
-			text = details
-		}
-	}
-	// Reword the error here, not in core, because the expected output of scripts contains core's exact wording.
-	return say.Edit(text, strings.NewReplacer("legal: ", "expected ").Replace)
+	return err.Error()
 }
 
 // Quote puts what the user typed in quotation marks, for a FieldError.

@@ -221,12 +221,12 @@ func TestFormsExplainARefusal(t *testing.T) {
 		{action.SetLinkQuality, "latency-min", "100", "Longest latency, in ms: this cannot be less than the shortest latency, 100 ms"},
 		{action.SetClockSpeed, "speed", "50 ms", `Speed: expected a percentage from 1% to 1000%, such as 50% for half speed, but got "50 ms"`},
 		{action.SetLinkQuality, "loss", "0,5", `Messages lost, in %: expected a number from 0 to 100 (use a point for decimals), but got "0,5"`},
-		{action.Partition, "group", "1 | 9", "Groups: no such node: S9 (expected S1 to S3)"},
+		{action.Partition, "group", "1 | 9", "Groups: there is no S9; the nodes are S1 to S3"},
 		{action.RunUntil, "condition", "term = 99", "Condition: it didn’t become true, so the run hasn’t moved. At the end of the attempt: term is "},
 		{action.SetFaults, "count", "1.5", "Add clients: expected a whole number from 0 to "},
 		{action.RunFor, "time", "100", "Virtual time: expected a time above 0 with its unit"},
 		{action.ChangeMembers, "changes", ",", "Changes: expected v, l or r"},
-		{action.CutLink, "to", "2", "S1"},
+		{action.CutLink, "to", "2", "the link S1>S2 is already cut"},
 	} {
 		m := after(pagetest.Leading, "cut 1 2")(t)
 		fill(t, m, row.id, row.field, row.text)
