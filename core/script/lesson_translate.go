@@ -47,22 +47,22 @@ func Translate(lesson *File, content string) (map[string]string, error) {
 		switch {
 		case line == "" || strings.HasPrefix(line, "#"):
 		case !is && pending != nil:
-			return nil, fmt.Errorf("line %d: want %q and what stands for %q, got %q", n, translationPrefix, pending, line)
+			return nil, fmt.Errorf("line %d: expected %q and the translation of %q, but found %q", n, translationPrefix, pending, line)
 		case !is && len(texts) == 0:
-			return nil, fmt.Errorf("line %d: %q stands in no line of the lesson", n, line)
+			return nil, fmt.Errorf("line %d: the lesson has no text %q; remove it", n, line)
 		case !is && line != texts[0].String():
-			return nil, fmt.Errorf("line %d: %q is not what line %d of the lesson says: %q", n, line, texts[0].line, texts[0])
+			return nil, fmt.Errorf("line %d: found %q, but line %d of the lesson says %q", n, line, texts[0].line, texts[0])
 		case !is:
 			pending, texts = &texts[0], texts[1:]
 		case pending == nil:
-			return nil, fmt.Errorf("line %d: %q stands for nothing", n, line)
+			return nil, fmt.Errorf("line %d: the translation %q has no original text above it", n, line)
 		case translated == "":
-			return nil, fmt.Errorf("line %d: nothing stands for %q", n, pending)
+			return nil, fmt.Errorf("line %d: the translation of %q is empty", n, pending)
 		case !slices.Equal(nodesAndNumbers(pending.text), nodesAndNumbers(translated)):
-			return nil, fmt.Errorf("line %d: the nodes and numbers %v of %q became %v in %q",
+			return nil, fmt.Errorf("line %d: the nodes and numbers %v of %q became %v in %q; keep them unchanged",
 				n, nodesAndNumbers(pending.text), pending.text, nodesAndNumbers(translated), translated)
 		case translatedAt[pending.text] > 0 && translations[pending.text] != translated:
-			return nil, fmt.Errorf("line %d: %q is %q here, and %q on line %d", n, pending.text, translated, translations[pending.text], translatedAt[pending.text])
+			return nil, fmt.Errorf("line %d: %q is translated as %q here, but as %q on line %d; use one translation", n, pending.text, translated, translations[pending.text], translatedAt[pending.text])
 		default:
 			translations[pending.text], translatedAt[pending.text], pending = translated, n, nil
 		}
@@ -71,7 +71,7 @@ func Translate(lesson *File, content string) (map[string]string, error) {
 		pending = &texts[0]
 	}
 	if pending != nil {
-		return nil, fmt.Errorf("nothing stands for line %d of the lesson: %q", pending.line, pending)
+		return nil, fmt.Errorf("the translation of line %d of the lesson is missing: %q", pending.line, pending)
 	}
 	return translations, nil
 }

@@ -75,9 +75,9 @@ func TestWordsAreAFormToFillIn(t *testing.T) {
 	require.Contains(t, form, "\nsay One node waits.\n= \n\nsay It is alone.\n= \n\nask Who leads?\n= \n\n- S2\n= \n\n+ S1\n= \n")
 	require.NotContains(t, form, "leader = S1")
 	_, err = script.Translate(lesson, form)
-	require.EqualError(t, err, `line 4: nothing stands for "title A node"`)
+	require.EqualError(t, err, `line 4: the translation of "title A node" is empty`)
 	_, err = script.Translate(lesson, strings.ReplaceAll(form, "= \n", "=\n"))
-	require.EqualError(t, err, `line 4: nothing stands for "title A node"`, "editors may remove trailing spaces")
+	require.EqualError(t, err, `line 4: the translation of "title A node" is empty`, "editors may remove trailing spaces")
 	for line := range strings.Lines(german) {
 		if translated, is := strings.CutPrefix(line, "= "); is {
 			form = strings.Replace(form, "= \n", "= "+translated, 1)
@@ -94,14 +94,14 @@ func TestWordsAreAFormToFillIn(t *testing.T) {
 func TestAnEditedLessonIsOutOfStep(t *testing.T) {
 	t.Parallel()
 	for name, row := range map[string]struct{ old, new, want string }{
-		"a word":           {"say It leads.", "say It leads now.", `line 22: "say It leads." is not what line 14 of the lesson says: "say It leads now."`},
-		"a title":          {"title A node", "title One node", `line 2: "title A node" is not what line 2 of the lesson says: "title One node"`},
-		"another kind":     {"section Alone", "say Alone", `line 7: "section Alone" is not what line 5 of the lesson says: "say Alone"`},
-		"another is right": {"  - S2\n  + S1", "  + S2\n  - S1", `line 17: "- S2" is not what line 9 of the lesson says: "+ S2"`},
-		"an answer more":   {"  + S1\n", "  + S1\n  - S3\n", `line 22: "say It leads." is not what line 9 of the lesson says: "- S3"`},
-		"a paragraph more": {"say It leads.", "say It leads.\n  Look.", `nothing stands for line 14 of the lesson: "say Look."`},
-		"a paragraph less": {"\n  It is alone.", "", `line 12: "say It is alone." is not what line 8 of the lesson says: "ask Who leads?"`},
-		"a say less":       {"say It leads.\n", "", `line 22: "say It leads." stands in no line of the lesson`},
+		"a word":           {"say It leads.", "say It leads now.", `line 22: found "say It leads.", but line 14 of the lesson says "say It leads now."`},
+		"a title":          {"title A node", "title One node", `line 2: found "title A node", but line 2 of the lesson says "title One node"`},
+		"another kind":     {"section Alone", "say Alone", `line 7: found "section Alone", but line 5 of the lesson says "say Alone"`},
+		"another is right": {"  - S2\n  + S1", "  + S2\n  - S1", `line 17: found "- S2", but line 9 of the lesson says "+ S2"`},
+		"an answer more":   {"  + S1\n", "  + S1\n  - S3\n", `line 22: found "say It leads.", but line 9 of the lesson says "- S3"`},
+		"a paragraph more": {"say It leads.", "say It leads.\n  Look.", `the translation of line 14 of the lesson is missing: "say Look."`},
+		"a paragraph less": {"\n  It is alone.", "", `line 12: found "say It is alone.", but line 8 of the lesson says "ask Who leads?"`},
+		"a say less":       {"say It leads.\n", "", `line 22: the lesson has no text "say It leads."; remove it`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -119,16 +119,16 @@ func TestTranslationsThatAreNotInStep(t *testing.T) {
 	lesson, err := script.Parse(toTranslate)
 	require.NoError(t, err)
 	for name, row := range map[string]struct{ old, new, want string }{
-		"nothing at all":           {german, "", `nothing stands for line 2 of the lesson: "title A node"`},
-		"a lesson of words":        {german, "glassraft 1\ntitle Ein Knoten\n", `line 1: "glassraft 1" is not what line 2 of the lesson says: "title A node"`},
-		"a text is missing":        {"say It leads.\n= Er führt.\n", "", `nothing stands for line 14 of the lesson: "say It leads."`},
-		"nothing below it":         {"= Allein\n", "", `line 9: want "= " and what stands for "section Alone", got "say One node waits."`},
-		"nothing below the last":   {"= Er führt.\n", "", `nothing stands for line 14 of the lesson: "say It leads."`},
-		"nothing above":            {"# Von Hand.", "= Hand", `line 1: "= Hand" stands for nothing`},
-		"an event among the words": {"section Alone", "crash 1", `line 7: "crash 1" is not what line 5 of the lesson says: "section Alone"`},
-		"another node":             {"+ S1\n= S1", "+ S1\n= S9", `line 20: the nodes and numbers [S1] of "S1" became [S9] in "S9"`},
-		"another number":           {"Aufsatz §5", "Aufsatz §5.4", `line 6: the nodes and numbers [5] of "Raft paper §5" became [4 5] in "Raft-Aufsatz §5.4"`},
-		"a number is lost":         {"Aufsatz §5", "Aufsatz", `line 6: the nodes and numbers [5] of "Raft paper §5" became [] in "Raft-Aufsatz"`},
+		"nothing at all":           {german, "", `the translation of line 2 of the lesson is missing: "title A node"`},
+		"a lesson of words":        {german, "glassraft 1\ntitle Ein Knoten\n", `line 1: found "glassraft 1", but line 2 of the lesson says "title A node"`},
+		"a text is missing":        {"say It leads.\n= Er führt.\n", "", `the translation of line 14 of the lesson is missing: "say It leads."`},
+		"nothing below it":         {"= Allein\n", "", `line 9: expected "= " and the translation of "section Alone", but found "say One node waits."`},
+		"nothing below the last":   {"= Er führt.\n", "", `the translation of line 14 of the lesson is missing: "say It leads."`},
+		"nothing above":            {"# Von Hand.", "= Hand", `line 1: the translation "= Hand" has no original text above it`},
+		"an event among the words": {"section Alone", "crash 1", `line 7: found "crash 1", but line 5 of the lesson says "section Alone"`},
+		"another node":             {"+ S1\n= S1", "+ S1\n= S9", `line 20: the nodes and numbers [S1] of "S1" became [S9] in "S9"; keep them unchanged`},
+		"another number":           {"Aufsatz §5", "Aufsatz §5.4", `line 6: the nodes and numbers [5] of "Raft paper §5" became [4 5] in "Raft-Aufsatz §5.4"; keep them unchanged`},
+		"a number is lost":         {"Aufsatz §5", "Aufsatz", `line 6: the nodes and numbers [5] of "Raft paper §5" became [] in "Raft-Aufsatz"; keep them unchanged`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -165,5 +165,5 @@ func TestATextIsTranslatedInOneWay(t *testing.T) {
 	_, err = script.Translate(lesson, "say Both.\n= Beide.\nsay Both.\n= Beide.\n")
 	require.NoError(t, err)
 	_, err = script.Translate(lesson, "say Both.\n= Beide.\nsay Both.\n= Beides.\n")
-	require.EqualError(t, err, `line 4: "Both." is "Beides." here, and "Beide." on line 2`)
+	require.EqualError(t, err, `line 4: "Both." is translated as "Beides." here, but as "Beide." on line 2; use one translation`)
 }

@@ -87,10 +87,11 @@ func TestFilesThatAreNot(t *testing.T) {
 		{"a configuration that comes late", "crash 1\nconfig seed=1\n", "script:2: config: move this line up to line 1, because it must come before every command, including title and level"},
 		{"a bad option", "config sede=1\n", `script:1: config: unknown option "sede" (did you mean seed?)`},
 		{"nothing like an option", "config wobble=1\n", `script:1: config: unknown option "wobble"; see "The script language" in the manual for the full list`},
-		{"a bad seed", "config seed=x\n", `script:1: config: bad configuration: seed cannot be "x"; expected a whole number`},
-		{"a bad time", "config tick-us=1ms\n", `script:1: config: bad configuration: tick-us cannot be "1ms"; expected a whole number of microseconds`},
-		{"a bad value", "config inflight=x\n", `script:1: config: bad configuration: inflight cannot be "x"; expected a whole number`},
-		{"a configuration that no run can have", "glassraft 1\nconfig heartbeat-tick=500\n", "script:2: config: bad configuration: election-tick=150 (legal: more than heartbeat-tick=500, at most 600000)"},
+		{"spaces in an option", "config seed = 5\n", "script:1: config: remove the spaces around the equals sign, as in seed=7"},
+		{"a bad seed", "config seed=x\n", `script:1: config: seed cannot be "x"; expected a whole number`},
+		{"a bad time", "config tick-us=1ms\n", `script:1: config: tick-us cannot be "1ms"; expected a whole number of microseconds`},
+		{"a bad value", "config inflight=x\n", `script:1: config: inflight cannot be "x"; expected a whole number`},
+		{"a configuration that no run can have", "glassraft 1\nconfig heartbeat-tick=500\n", "script:2: config: election-tick (150) must be greater than heartbeat-tick (500)"},
 		{"an output with empty lines that never ends", "crash 1\n----\n----\na\n\nrestart 1\n", "script:1: the expected output begins with two ---- lines, but is not closed; add two ---- lines after it"},
 		{"an output with empty lines that ends half", "glassraft 1\ncrash 1\n----\n----\na\n\n----\n", "script:2: the expected output begins with two ---- lines, but is not closed; add two ---- lines after it"},
 		{"an option twice", "glassraft 1\nconfig seed=1 seed=2\n", `script:2: config: the option "seed" is given twice; remove one`},
@@ -228,7 +229,7 @@ func TestTrailingSpacesDoNotCount(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, result.Differences, 1)
 	require.Equal(t, 8, result.Differences[0].Line)
-	require.Equal(t, strings.Replace(text, "----\nok\n", "----\r\nerror: crash 2: no such node: S2 (legal: S1)\r\n", 1), result.Content)
+	require.Equal(t, strings.Replace(text, "----\nok\n", "----\r\nerror: crash 2: there is no S2; the only node is S1\r\n", 1), result.Content)
 }
 
 func TestOnlyTheFirstCommandTellsAnInteractionScript(t *testing.T) {

@@ -76,7 +76,7 @@ func (p *fileParser) parseSubtest(words []string) error {
 }
 
 // errNoVersion is returned for a Glassraft script that lacks the line "glassraft 1".
-var errNoVersion = errors.New("the first line, " + versionVerb + " " + version + ", is missing")
+var errNoVersion = errors.New(`add "` + versionVerb + " " + version + `" as the first line`)
 
 // CheckVersion returns an error if the file was parsed as an interaction script, but is evidently a Glassraft
 // script: it has a command that rafttest rejects, and does not list that rejection as the expected output.
@@ -91,7 +91,7 @@ func (f *File) CheckVersion() error {
 		// script also uses Glassraft's own verbs.
 		if c.Expected == nil || usesOwnVerbs && !transcript.Same(*c.Expected, a.text+"\n") {
 			verb, _ := firstWord(a.command)
-			return LineError{c.Line, fmt.Errorf("%w; add it, or the file is treated as one of etcd/raft's own scripts, in which this %s does nothing (%s)", errNoVersion, verb, a.text)}
+			return LineError{c.Line, fmt.Errorf("%w; without it, the file is read as one of etcd/raft's own scripts, where this %s is invalid", errNoVersion, verb)}
 		}
 	}
 	return nil

@@ -23,7 +23,7 @@ func (r *Runner) replayWithoutBreaks() error {
 		restored = append(restored, "every rule of Raft switched on")
 	}
 	if restored == nil {
-		return fmt.Errorf("%w: no driver here breaks its contract", core.ErrNothingNew)
+		return fmt.Errorf("there is nothing to repair, because no bug is injected and no rule is turned off%.0w", core.ErrNothingNew)
 	}
 	events := r.history.Events()
 	line := slices.Clone(r.history.Line()[:len(events)])

@@ -30,8 +30,8 @@ func TestDeliveriesKeepTheirOrder(t *testing.T) {
 		require.Equal(t, parsed(t, want), parsed(t, text))
 	}
 	for text, want := range map[string]string{
-		"deliver-msgs 3 drop=3":               "messages to 3 cannot be dropped after others to it",
-		"deliver-msgs drop=(3,3)":             "messages to 3 cannot be dropped after others to it",
+		"deliver-msgs 3 drop=3":               "S3 is listed before drop=3",
+		"deliver-msgs drop=(3,3)":             "S3 is listed before drop=3",
 		"deliver-msgs 1 type=MsgApp type=Mix": `argument "type" is given twice`,
 		"deliver-msgs type=MsgApp":            "node is missing",
 	} {
@@ -91,7 +91,7 @@ func TestEndsOfRuns(t *testing.T) {
 func TestARunThatCannotBeginSaysSo(t *testing.T) {
 	t.Parallel()
 	result := run(t, "glassraft 1\nrun until leader != none\n")
-	require.Contains(t, result.Text, "----\n0 events, 0ms to 0ms\nerror: expectation does not hold, and nothing happens any more: ")
+	require.Contains(t, result.Text, "----\n0 events, 0ms to 0ms\nerror: the condition is still false, and no events are left to run: ")
 	require.NotContains(t, result.Text, "already")
 }
 
@@ -100,7 +100,8 @@ func TestAStatedFailureOfARunIsNone(t *testing.T) {
 	t.Parallel()
 	for _, command := range []string{"run until leader != none within 1ms", "expect leader != none"} {
 		first := run(t, "glassraft 1\nlog-level none\nadd-nodes 3 voters=(1,2,3)\n"+command+"\n")
-		require.Contains(t, first.Text, "error: expectation does not hold")
+		require.Contains(t, first.Text, "\nerror: ")
+		require.ErrorIs(t, first.Differences[0].Err, script.ErrExpectation)
 		second := run(t, first.Text)
 		require.Equal(t, first.Text, second.Text)
 		require.Len(t, second.Differences, 1)

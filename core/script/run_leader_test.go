@@ -39,14 +39,14 @@ func TestCommandsCanNameTheLeader(t *testing.T) {
 	result, err := script.Run(file)
 	require.NoError(t, err)
 	require.Len(t, result.Differences, 1)
-	require.EqualError(t, result.Differences[0].Err, "no node leads")
+	require.EqualError(t, result.Differences[0].Err, "there is no leader; let one be elected first, for example with run until leader != none")
 
 	// Whether two arguments mean the same node also shows when the command is done.
 	result = run(t, "glassraft 1\nadd-nodes 25 voters=(1,2,3)\ncampaign 2\nstabilize\ndeliver-msgs 25 drop=leader\ndeliver-msgs 2 drop=leader\n")
 	require.Len(t, result.Differences, 1)
 	require.Equal(t, 6, result.Differences[0].Line)
 	require.EqualError(t, result.Differences[0].Err, // Scripts can state this text as an output.
-		"deliver-msgs: messages to 2 cannot be dropped after others to it (legal: drop=2 before) (usage: deliver-msgs NODE ... [drop=(2,3)] [type=MsgApp])")
+		"deliver-msgs: S2 is listed before drop=2, so nothing would be left to drop; list it only once, or put drop=2 first")
 	_, err = script.ParseCommand("crash ledaer")
 	require.ErrorContains(t, err, `a node such as 1 or S1, but found "ledaer"`)
 }

@@ -72,7 +72,7 @@ raft-log 1
 // stay unchanged.
 func TestOutputsStayWhereTheyWere(t *testing.T) {
 	t.Parallel()
-	const refused = "----\ncrash 1: no such node: S1 (legal: none yet)\n"
+	const refused = "----\ncrash 1: there is no S1; create nodes with add-nodes first\n"
 	for text, want := range map[string]string{
 		"crash 1\n\n\n----\nold\n\nraft-state\n": "crash 1\n\n\n" + refused + "\nraft-state\n----\nok\n",
 		"crash 1 \\":                             "crash 1 \\\n\n" + refused,

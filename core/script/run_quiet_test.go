@@ -29,7 +29,7 @@ func TestScriptsAskAboutRecovery(t *testing.T) {
 		{wiped, "expect recovery != stuck", "recovery is not promised: a disk was wiped or restored, or a new cluster was forced\n", false},
 		{wiped, "expect recovery = works", "or a new cluster was forced\n", true},
 		{stuck, "expect recovers", "recovers is false: S1 has still not answered a read after 12 s without faults" +
-			" (known fault: A read waits at the last voter; new reads and writes succeed)\n", true},
+			" (known bug: A read waits at the last voter; new reads and writes succeed)\n", true},
 		{stuck, "quiet all", "the cluster has not recovered: S1 has still not answered a read after 12 s without faults\n", false},
 		{wiped, "quiet all faultless=true", "or a new cluster was forced\nthe cluster works again\n", false},
 		{healthy + "quiet majority faultless=true\n", "expect up = 3 and cut > 0 and leader != none", "", false},

@@ -30,7 +30,7 @@ type malformedRequest struct {
 // CheckRequest returns an error if the key-value store can't parse a request.
 func CheckRequest(request string) error {
 	if err := view.CheckRequest(request); err != nil {
-		return fmt.Errorf("the request %q is malformed: %w", syntax.Clip(request), err)
+		return fmt.Errorf("the request %q is invalid: %w", syntax.Clip(request), err)
 	}
 	return nil
 }

@@ -106,7 +106,7 @@ S1 crashed
 
 crash 1
 ----
-error: crash 1: node is down: S1
+error: crash 1: S1 is already down
 
 # The end.
 `, result.Text)
@@ -114,7 +114,7 @@ error: crash 1: node is down: S1
 
 func TestRunNamesTheLinesThatDiffer(t *testing.T) {
 	t.Parallel()
-	result := run(t, "glassraft 1\nadd-nodes 1 voters=(1)\n\ncrash 1\n----\nS2 crashed\n\nrestart 2\n----\nok\n\ncrash 1\n----\nerror: crash 1: node is down: S1\n\nexpect S1.up\n----\nerror: expectation does not hold: S1.up is false\n")
+	result := run(t, "glassraft 1\nadd-nodes 1 voters=(1)\n\ncrash 1\n----\nS2 crashed\n\nrestart 2\n----\nok\n\ncrash 1\n----\nerror: crash 1: S1 is already down\n\nexpect S1.up\n----\nerror: expectation does not hold: S1.up is false\n")
 	var lines []int
 	for _, d := range result.Differences {
 		lines = append(lines, d.Line)
@@ -169,9 +169,9 @@ func TestARunIsItsEvents(t *testing.T) {
 func TestCommandsThatCannotEndAreCapped(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct{ name, text, want string }{
-		{"a condition that never holds", "add-nodes 3 voters=(1,2,3)\nrun until term = 77 within 500ms", "expectation does not hold within 500ms: "},
-		{"nothing left to happen", "add-nodes 1 index=3\nrun until term = 77", "expectation does not hold, and nothing happens any more: "},
-		{"no nodes", "run until leader != none", "expectation does not hold, and nothing happens any more: "},
+		{"a condition that never holds", "add-nodes 3 voters=(1,2,3)\nrun until term = 77 within 500ms", "the condition is still false after 500ms: "},
+		{"nothing left to happen", "add-nodes 1 index=3\nrun until term = 77", "the condition is still false, and no events are left to run: "},
+		{"no nodes", "run until leader != none", "the condition is still false, and no events are left to run: "},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
@@ -213,13 +213,13 @@ stabilize 2 3 log-level=NONE`, "too many events: "},
 func TestErrorsOfCommands(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct{ command, want string }{
-		{"stabilize 4", "no such node: S4 (legal: S1 to S3)"},
-		{"process-ready 1 4", "process-ready 4: no such node: S4 (legal: S1 to S3)"},
-		{"raft-log 4", "no such node: S4 (legal: S1 to S3)"},
-		{"status 4", "no such node: S4 (legal: S1 to S3)"},
-		{"tick-election 4", "no such node: S4 (legal: S1 to S3)"},
-		{"tick-heartbeat 0", "no such node: none (legal: S1 to S3)"},
-		{"compact 1 9", "compact 1 9: out of range: compact S1 to 9 (its snapshot covers up to 0)"},
+		{"stabilize 4", "there is no S4; the nodes are S1 to S3"},
+		{"process-ready 1 4", "process-ready 4: there is no S4; the nodes are S1 to S3"},
+		{"raft-log 4", "there is no S4; the nodes are S1 to S3"},
+		{"status 4", "there is no S4; the nodes are S1 to S3"},
+		{"tick-election 4", "there is no S4; the nodes are S1 to S3"},
+		{"tick-heartbeat 0", "there is no S0; the nodes are S1 to S3"},
+		{"compact 1 9", "compact 1 9: S1 has no snapshot; take one first"},
 	} {
 		t.Run(test.command, func(t *testing.T) {
 			t.Parallel()

@@ -87,13 +87,13 @@ func TestOddCommandsThatEndTheTest(t *testing.T) {
 	for command, want := range map[string]string{
 		"campaign x":                        `campaign: expected a node such as 1 or S1, but found "x"`,
 		"status":                            "status: the node is missing",
-		"deliver-msgs 3 drop=3":             "messages to 3 cannot be dropped",
+		"deliver-msgs 3 drop=3":             "S3 is listed before drop=3",
 		"deliver-msgs 3 type=MsgFoo":        `message type "MsgFoo"`,
 		"add-nodes x":                       `for count, but found "x"`,
 		"add-nodes 1 voters=(x)":            `a node such as 1 or S1, but found "x"`,
 		"add-nodes 1 prevote=maybe index=2": `prevote cannot be "maybe"`,
-		"propose-conf-change 1 v1=true":     "exactly one operation",
-		"propose-conf-change 1\nv26":        "node 26 (legal: 1 to 25)",
+		"propose-conf-change 1 v1=true":     "exactly one change",
+		"propose-conf-change 1\nv26":        "there can be no S26; nodes are numbered from 1 to 25",
 		"send-snapshot 1":                   "receiver is missing",
 		"send-snapshot 1 2 3":               `unexpected "3"`,
 		"set-randomized-election-timeout 1": "timeout is missing",
@@ -190,7 +190,7 @@ func TestSubtestsOfUpstream(t *testing.T) {
 func TestTheFirstLineIsMissing(t *testing.T) {
 	t.Parallel()
 	const index = "index must be specified as > 1 due to bootstrap"
-	const missing = "the first line, glassraft 1, is missing; add it, or the file is treated as one of etcd/raft's own scripts, in which this add-nodes does nothing (" + index + ")"
+	const missing = `add "glassraft 1" as the first line; without it, the file is read as one of etcd/raft's own scripts, where this add-nodes is invalid`
 	for _, row := range []struct{ name, text, want string }{
 		{"commands", "# x\nadd-nodes 3 voters=(1,2,3)\nrun until leader != none\n", "script:2: " + missing},
 		{"outputs, too", "title x\nadd-nodes 1 voters=(1)\n----\nINFO 1 became follower at term 0\n", "script:2: " + missing},

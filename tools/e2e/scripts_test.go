@@ -79,7 +79,7 @@ func TestSlowScriptsOfThePage(t *testing.T) {
 		return { Before: before, After: after, Script: script, Hash: hash, Again: glassraft.traceHash(), Refused: refused };
 	})()`)
 	require.NotEqual(t, r.Before, r.After)
-	require.Contains(t, r.Refused, "do: expectation does not hold within 100ms: ")
+	require.Contains(t, r.Refused, "do: the condition is still false after 100ms: ")
 	require.Equal(t, r.After, r.Hash, "a command that fails changes nothing")
 	require.Equal(t, r.Hash, r.Again)
 	require.NotContains(t, r.Script, "stabilize")

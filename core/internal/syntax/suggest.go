@@ -27,8 +27,8 @@ func Alternatives(words []string) string {
 }
 
 // WithSuggestion rewords an error about an option's value, so that it suggests legal values. argument is the option's
-// name, and word is the value. The result wraps err. It is err itself if legal is empty, or if word is legal or is a
-// comma-separated list.
+// name, and word is the value. The result wraps err. It is err itself if there are no legal values, or if word is one
+// of them or a comma-separated list.
 func WithSuggestion(err error, argument, word string, legal []string) error {
 	if len(legal) == 0 || slices.Contains(legal, word) || strings.Contains(word, ",") {
 		return err

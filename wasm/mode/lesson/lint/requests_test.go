@@ -21,7 +21,7 @@ func TestARequestThatTheStoreRejectsGetsANoteAtItsLine(t *testing.T) {
 		require.NoError(t, err, command)
 		var lines []int
 		for _, f := range lint.Check(t.Context(), file, lint.QuickStatesMax) {
-			require.Equal(t, strings.Contains(f.Text, "is malformed"), !f.IsNote, f)
+			require.Equal(t, strings.Contains(f.Text, "is invalid"), !f.IsNote, f)
 			if strings.Contains(f.Text, "the state machine rejects") {
 				lines = append(lines, f.Line)
 			}
