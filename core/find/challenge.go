@@ -55,7 +55,7 @@ func Solve(
 		return ChallengeSearch{}, errors.New("the challenge is nil")
 	}
 	if c.Quiz != nil {
-		return ChallengeSearch{}, errors.New("be-a-node leaves nothing to search for: the library gives the answers")
+		return ChallengeSearch{}, errors.New("a be-a-node challenge has no solution to search for, because etcd/raft gives the answers")
 	}
 	s, first, err := newSolver(c)
 	if err != nil {

@@ -2,7 +2,6 @@ package find
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -25,17 +24,14 @@ func (c Coverage) Add(other Coverage) {
 	}
 }
 
-// categories groups Coverage's keys by their first word. Each category's "all" field lists its possible features, or is
-// nil if they are not known.
+// categories are the groups of Coverage's keys that String reports, by their first word.
 var categories = []struct {
 	word, plural string
-	all          []string
+	all          []string // the possible features
 }{
 	{"message", "message types", messageTypeNames()},
 	{"role", "roles", roleNames(roles[:])},
-	{"transition", "transitions between roles", nil},
-	{"flow", "states of a leader's flow to a follower", progressStateNames()},
-	{"effect", "kinds of effects", nil},
+	{"flow", "states in which a leader replicates to a follower", progressStateNames()},
 }
 
 var roles = [...]core.Role{core.Follower, core.PreCandidate, core.Candidate, core.Leader}
@@ -69,26 +65,20 @@ func progressStateNames() []string {
 	return names
 }
 
-// String returns a line for each category: how many of its features were exercised, and which were not.
+// String returns a line each for message types, roles and replication states: how many occurred, and which did not.
 func (c Coverage) String() string {
 	var b strings.Builder
 	for _, kind := range categories {
-		var seen []string
-		for _, key := range slices.Sorted(maps.Keys(c)) {
-			if name, is := strings.CutPrefix(key, kind.word+" "); is {
-				seen = append(seen, name)
-			}
-		}
-		fmt.Fprintf(&b, "%d %s", len(seen), kind.plural)
-		isSeen := func(name string) bool { return slices.Contains(seen, name) }
+		isSeen := func(name string) bool { return c[kind.word+" "+name] > 0 }
 		missing := slices.DeleteFunc(slices.Clone(kind.all), isSeen)
+		fmt.Fprintf(&b, "covered %d of %d %s", len(kind.all)-len(missing), len(kind.all), kind.plural)
 		if len(missing) > 0 {
-			fmt.Fprintf(&b, ", not %s", strings.Join(missing, ", "))
+			fmt.Fprintf(&b, " (missing: %s)", strings.Join(missing, ", "))
 		}
 		b.WriteString("\n")
 	}
 	if runs := c["effect NodePanicked"]; runs > 0 {
-		fmt.Fprintf(&b, "a node panicked in %d of the runs; the condition any.panic != none finds one\n", runs)
+		fmt.Fprintf(&b, "a node panicked in %d of the runs; to see one, search for any.panic != none\n", runs)
 	}
 	return b.String()
 }

@@ -163,20 +163,20 @@ func (c Coverage) Depth() string {
 		advice := "try more runs or more events"
 		for _, key := range keys {
 			if setting, is := strings.CutPrefix(key, obstaclePrefix+each.key+" "); is {
-				advice = setting + " is in the way"
+				advice = "prevented by " + setting
 			}
 		}
 		fmt.Fprintf(&never, "  %s (%s)\n", each.text, advice)
 	}
 	text := ""
 	if reached.Len() > 0 {
-		text += "in how many of " + english.Count(runs, "run") + ":\n" + reached.String()
+		text += "situations in which bugs tend to appear, and how many of " + english.Count(runs, "run") + " reached each:\n" + reached.String()
 	}
 	if never.Len() > 0 {
-		text += "in no run:\n" + never.String()
+		text += "situations that no run reached:\n" + never.String()
 	}
 	if c[depthUnaimed] > 0 {
-		text += "note: no run aimed its faults, because the weather, the surprises or lease-based reads were set\n"
+		text += "note: targeted faults were off, because the weather, the surprises or lease-based reads were set\n"
 	}
 	if reason := c.shallowReason(); reason != "" {
 		text += shallowWarning + reason + "\n"

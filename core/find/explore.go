@@ -90,7 +90,7 @@ func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress fu
 			return result, nil
 		}
 		if reached < 0 && len(x.tree) > statesMax {
-			return result, fmt.Errorf("%w: more than %d states within %d events", core.ErrLimit, statesMax, result.Depth+1)
+			return result, fmt.Errorf("the search reached its limit of %d states within %d events; use a smaller depth or a smaller cluster%.0w", statesMax, result.Depth+1, core.ErrLimit)
 		}
 		from = to
 		result.States, result.All = len(x.tree), len(x.tree) == to

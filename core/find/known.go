@@ -16,9 +16,9 @@ type KnownFault struct {
 	Runs int    // the number of runs that ended because of it
 }
 
-// String returns a clause such as "3 runs ended at a known fault of the library: ...".
+// String returns a clause such as "3 runs hit a known bug in etcd/raft: ...".
 func (f KnownFault) String() string {
-	return english.Count(f.Runs, "run") + " ended at a known fault of the library: " + f.Name + " (" + f.Link + ")"
+	return english.Count(f.Runs, "run") + " hit a known bug in etcd/raft: " + f.Name + " (" + f.Link + ")"
 }
 
 // KnownFaults returns the known faults that the search skipped; see World.SkipKnownFaults. Report them wherever you

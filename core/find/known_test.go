@@ -98,7 +98,7 @@ func TestASearchPassesOverADeadEndOrPrintsIt(t *testing.T) {
 	witness, err := s.World.Shrink(s.Goals[0], counted.Found[0])
 	require.NoError(t, err)
 	text := witness.Script(mustParse(t, condition))
-	require.Regexp(t, `\nexpect not recovers\n\nquiet \w+ faultless=true\n# This is a known fault .*\nsay .* still .* without faults.*\n$`, text)
+	require.Regexp(t, `\nexpect not recovers\n\nquiet \w+ faultless=true\n# This is a known bug .*\nsay .* still .* without faults.*\n$`, text)
 	playsWell(t, text)
 
 	again := &listener{T: t}

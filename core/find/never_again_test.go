@@ -110,9 +110,9 @@ func TestNeverAgainSkipsWhatAFixHasMadeImpossible(t *testing.T) {
 	find.NeverAgain(test, find.Usual(), singleLeader+rest+"title not safe\nexpect not safe\n")
 	require.Empty(t, test.errors)
 	require.Contains(t, test.logs, "impossible commands were skipped, first line 7: ")
-	require.Contains(t, againErrors(t, find.Usual(), singleLeader+"restart 1\n"), "node is up", "this script describes no bug")
-	require.Contains(t, againErrors(t, find.Usual(), singleLeader+"restart 2\ntitle not safe\nexpect not safe\n"), "no such node")
-	require.Contains(t, againErrors(t, find.Usual(), singleLeader+"deliver 1.9 now\nexpect not safe\n"), "no such message", "no search wrote this script")
+	require.Contains(t, againErrors(t, find.Usual(), singleLeader+"restart 1\n"), "is already running", "this script describes no bug")
+	require.Contains(t, againErrors(t, find.Usual(), singleLeader+"restart 2\ntitle not safe\nexpect not safe\n"), "there is no S2")
+	require.Contains(t, againErrors(t, find.Usual(), singleLeader+"deliver 1.9 now\nexpect not safe\n"), "is not in flight", "no search wrote this script")
 }
 
 // An injected bug stands in for one in the library. To fix it, the test removes its option from the script.

@@ -66,7 +66,7 @@ func TestNeverReportsWhatWentWrong(t *testing.T) {
 	}{
 		"the condition holds":  {1, "S1.role = leader", "S1.role = leader in run 1. This script, shrunk from that run or from another, makes the condition hold too:\n\nglassraft 1\n"},
 		"an invalid condition": {1, "S1.term =", "S1.term =: "},
-		"an invalid world":     {0, "not safe", "0 nodes (legal: 1 to "},
+		"an invalid world":     {0, "not safe", "the number of nodes must be from 1 to "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, l := find.Usual(), &listener{T: t}

@@ -84,7 +84,7 @@ func (s Search) Run(ctx context.Context, from Result) (Result, error) {
 	}
 	s.Shards = max(s.Shards, 1)
 	if s.Shard < 0 || s.Shard >= s.Shards {
-		return from, fmt.Errorf("%w: %d/%d (legal: 0/%[3]d to %d/%[3]d)", ErrShard, s.Shard, s.Shards, s.Shards-1)
+		return from, fmt.Errorf("there is no shard %d/%d; the shards are 0/%[2]d to %d/%[2]d%.0[4]w", s.Shard, s.Shards, s.Shards-1, ErrShard)
 	}
 	s.Workers = workerCount(s.Workers)
 	from = from.copyFor(len(s.Goals))

@@ -28,7 +28,7 @@ func (w World) Validate() error {
 		validateStart(w.Begin, w.Nodes),
 		inRange("clients", w.Clients, 0, core.ClientsMax),
 		inRange("events", w.Events, 1, history.EventsMax),
-		inRange("version of the runs", w.VaryVersion, 0, varyVersionLatest),
+		inRange("the version in VaryVersion", w.VaryVersion, 0, varyVersionLatest),
 		w.validateWeather(),
 		w.validateFixed(),
 		w.machine().Validate(),
@@ -45,7 +45,7 @@ func (w World) validateForScript() error {
 func (w World) validateWeather() error {
 	for _, level := range w.Weather {
 		if level > schedule.Cruel {
-			return fmt.Errorf("%w: weather %v (legal: %v to %v)", core.ErrConfig, level, schedule.Calm, schedule.Cruel)
+			return fmt.Errorf("the weather must be from %v to %v, but is %v%.0w", schedule.Calm, schedule.Cruel, level, core.ErrConfig)
 		}
 	}
 	return nil
@@ -69,7 +69,7 @@ func (w World) validateShrinking(goal Goal, found Found) error {
 func (s Search) validate(from Result) error {
 	for i, goal := range s.Goals {
 		if goal == nil {
-			return fmt.Errorf("%w: Goals[%d] is nil", core.ErrConfig, i)
+			return fmt.Errorf("Goals[%d] is nil%.0w", i, core.ErrConfig)
 		}
 	}
 	return cmp.Or(
@@ -106,21 +106,21 @@ func validateStart(begin []core.Event, nodes int) error {
 
 func validateEvents(name string, events []core.Event) error {
 	if i := slices.IndexFunc(events, func(e core.Event) bool { return e == nil }); i >= 0 {
-		return fmt.Errorf("%w: %s[%d] is nil", core.ErrConfig, name, i)
+		return fmt.Errorf("%s[%d] is nil%.0w", name, i, core.ErrConfig)
 	}
 	return nil
 }
 
 func inRange(what string, value, low, high int) error {
 	if value < low || value > high {
-		return fmt.Errorf("%w: %d %s (legal: %d to %d)", core.ErrLimit, value, what, low, high)
+		return fmt.Errorf("the number of %s must be from %d to %d, but is %d%.0w", what, low, high, value, core.ErrLimit)
 	}
 	return nil
 }
 
 func atLeast(what string, value, low int) error {
 	if value < low {
-		return fmt.Errorf("%w: %d %s (legal: %d or more)", core.ErrLimit, value, what, low)
+		return fmt.Errorf("the number of %s must be %d or more, but is %d%.0w", what, low, value, core.ErrLimit)
 	}
 	return nil
 }

@@ -17,16 +17,16 @@ func TestEveryEntryRefusesAnInvalidWorld(t *testing.T) {
 	t.Parallel()
 	step := func(state, _, _ any) (bool, any) { return false, state }
 	for want, change := range map[string]func(*find.World){
-		"0 events":                func(w *find.World) { w.Events = 0 },
-		"-1 events":               func(w *find.World) { w.Events = -1 },
-		"-1 nodes":                func(w *find.World) { w.Nodes = -1 },
-		"-1 clients":              func(w *find.World) { w.Clients = -1 },
-		`fixed setting "prevot"`:  func(w *find.World) { w.Fixed = []string{"prevot"} },
-		`hostility(9)`:            func(w *find.World) { w.Weather = []schedule.Hostility{9} },
-		"Begin[1] is nil":         func(w *find.World) { w.Begin = []core.Event{core.AddNodes{Count: 1}, nil} },
-		"Machine returns nil":     func(w *find.World) { w.Machine = func() fsm.StateMachine { return nil } },
-		"Model has Step, but no ": func(w *find.World) { w.Model = porcupine.Model{Step: step} },
-		"Model has Init, but no ": func(w *find.World) { w.Model = porcupine.Model{Init: func() any { return 0 }} },
+		"events must be from 1 to 1000000, but is 0":  func(w *find.World) { w.Events = 0 },
+		"events must be from 1 to 1000000, but is -1": func(w *find.World) { w.Events = -1 },
+		"nodes must be from 1 to 25, but is -1":       func(w *find.World) { w.Nodes = -1 },
+		"clients must be from 0 to 20, but is -1":     func(w *find.World) { w.Clients = -1 },
+		`unknown setting "prevot"`:                    func(w *find.World) { w.Fixed = []string{"prevot"} },
+		`hostility(9)`:                                func(w *find.World) { w.Weather = []schedule.Hostility{9} },
+		"Begin[1] is nil":                             func(w *find.World) { w.Begin = []core.Event{core.AddNodes{Count: 1}, nil} },
+		"Machine returns nil":                         func(w *find.World) { w.Machine = func() fsm.StateMachine { return nil } },
+		"Model has Step, but no ":                     func(w *find.World) { w.Model = porcupine.Model{Step: step} },
+		"Model has Init, but no ":                     func(w *find.World) { w.Model = porcupine.Model{Init: func() any { return 0 }} },
 	} {
 		t.Run(want, func(t *testing.T) {
 			w, g, found := lockWorld("", change), goal(t, "leaders = 1"), find.Found{Seed: 1, Events: 50}
@@ -86,8 +86,8 @@ func TestNeverDoesNotPassWithoutLooking(t *testing.T) {
 		runs            int
 		condition, want string
 	}{
-		{0, "leaders = 1", "0 runs (legal: 1 or more)"},
-		{-1, "leaders = 1", "-1 runs (legal: 1 or more)"},
+		{0, "leaders = 1", "the number of runs must be 1 or more, but is 0"},
+		{-1, "leaders = 1", "the number of runs must be 1 or more, but is -1"},
 		{1, "term < 0", "can never hold: nothing is less than 0"},
 		{1, "S3.term > 1000 or term < 0", "term < 0 can never hold"},
 		{1, "not safe = safe or term < 0", "both sides are the same"},
@@ -129,26 +129,26 @@ func TestSearchesRefuseInvalidArguments(t *testing.T) {
 		return errorOf(s.Explore(t.Context(), g, depthMax, nil))
 	}
 	for want, err := range map[string]error{
-		"0 runs":           search(find.Search{}, 0),
-		"-2 shards":        search(find.Search{Runs: 1, Shards: -2}, 0),
-		"-1 runs done":     search(find.Search{Runs: 1}, -1),
-		"Goals[1] is nil":  search(find.Search{Runs: 1, Goals: []find.Goal{g, nil}}, 0),
-		"-1 nodes":         explore(find.Small{Nodes: -1}, g, 1),
-		"0 nodes":          explore(find.Small{}, g, 1),
-		"-1 campaigns":     explore(find.Small{Nodes: 1, Campaigns: -1}, g, 1),
-		"-1 proposals":     explore(find.Small{Nodes: 1, Proposals: -1}, g, 1),
-		"-1 crashes":       explore(find.Small{Nodes: 1, Crashes: -1}, g, 1),
-		"0 events":         explore(find.Small{Nodes: 1}, g, 0),
-		"Begin[0] is nil":  explore(find.Small{Begin: []core.Event{nil}}, g, 1),
-		"the goal is nil":  explore(find.Small{Nodes: 1}, nil, 1),
-		"goal is nil":      errorOf(w.Shrink(nil, found)),
-		"no run was found": errorOf(w.Shrink(g, find.Found{})),
-		"Begin is empty":   errorOf(w.Branch(g, found)),
-		"after is nil":     w.Play(1, nil),
-		"events[0] is nil": errorOf(find.Way(core.Defaults(), []core.Event{nil})),
-		"challenge is nil": errorOf(find.Solve(t.Context(), nil, find.ChallengeBounds{}, nil)),
-		"-1 moves":         errorOf(find.Solve(t.Context(), nil, find.ChallengeBounds{Moves: -1}, nil)),
-		"-1 states":        errorOf(find.Solve(t.Context(), nil, find.ChallengeBounds{States: -1}, nil)),
+		"runs must be 1 or more, but is 0":       search(find.Search{}, 0),
+		"shards must be 0 or more, but is -2":    search(find.Search{Runs: 1, Shards: -2}, 0),
+		"runs done must be 0 or more, but is -1": search(find.Search{Runs: 1}, -1),
+		"Goals[1] is nil":                        search(find.Search{Runs: 1, Goals: []find.Goal{g, nil}}, 0),
+		"nodes must be from 1 to 25, but is -1":  explore(find.Small{Nodes: -1}, g, 1),
+		"nodes must be from 1 to 25, but is 0":   explore(find.Small{}, g, 1),
+		"campaigns must be 0 or more, but is -1": explore(find.Small{Nodes: 1, Campaigns: -1}, g, 1),
+		"proposals must be 0 or more, but is -1": explore(find.Small{Nodes: 1, Proposals: -1}, g, 1),
+		"crashes must be 0 or more, but is -1":   explore(find.Small{Nodes: 1, Crashes: -1}, g, 1),
+		"events must be 1 or more, but is 0":     explore(find.Small{Nodes: 1}, g, 0),
+		"Begin[0] is nil":                        explore(find.Small{Begin: []core.Event{nil}}, g, 1),
+		"the goal is nil":                        explore(find.Small{Nodes: 1}, nil, 1),
+		"goal is nil":                            errorOf(w.Shrink(nil, found)),
+		"no run was found":                       errorOf(w.Shrink(g, find.Found{})),
+		"Begin is empty":                         errorOf(w.Branch(g, found)),
+		"after is nil":                           w.Play(1, nil),
+		"events[0] is nil":                       errorOf(find.Way(core.Defaults(), []core.Event{nil})),
+		"challenge is nil":                       errorOf(find.Solve(t.Context(), nil, find.ChallengeBounds{}, nil)),
+		"moves must be 0 or more, but is -1":     errorOf(find.Solve(t.Context(), nil, find.ChallengeBounds{Moves: -1}, nil)),
+		"states must be 0 or more, but is -1":    errorOf(find.Solve(t.Context(), nil, find.ChallengeBounds{States: -1}, nil)),
 	} {
 		require.ErrorContains(t, err, want)
 	}

@@ -69,7 +69,7 @@ var threadOptions = []string{"async-storage-writes", "queue-responses"}
 func (w World) validateFixed() error {
 	for _, name := range w.Fixed {
 		if !slices.Contains(worldSettings, name) && !slices.Contains(core.ConfigNames(), name) {
-			return fmt.Errorf("%w: fixed setting %q (legal: %s, or a name from the config line of a script)", core.ErrConfig, name, strings.Join(worldSettings, ", "))
+			return fmt.Errorf("unknown setting %q in World.Fixed; expected %s, or a name from the config line of a script%.0w", name, strings.Join(worldSettings, ", "), core.ErrConfig)
 		}
 	}
 	return nil

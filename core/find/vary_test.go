@@ -105,7 +105,7 @@ func TestFixedSettingsAreCheckedAndDescribed(t *testing.T) {
 	require.Equal(t, a.String(), b.String())
 	require.NotEqual(t, a.String(), find.Usual().String())
 	a.Fixed = []string{"prevot"}
-	require.ErrorContains(t, a.Validate(), `fixed setting "prevot"`)
+	require.ErrorContains(t, a.Validate(), `unknown setting "prevot"`)
 }
 
 // Whoever drops a situation from the runs, or from their count, makes "never" mean less.
@@ -121,7 +121,7 @@ func TestUsualSearchReachesEverySituation(t *testing.T) {
 	require.Less(t, result.Events, 50*2*w.Events)
 	text := result.Coverage.Depth()
 	require.Contains(t, text, "  a leader inherited uncommitted entries\n")
-	require.NotContains(t, text, "in no run")
+	require.NotContains(t, text, "no run reached")
 	require.NotContains(t, text, "warning")
 }
 
@@ -139,12 +139,12 @@ func TestNeverSaysWhatWasNotTested(t *testing.T) {
 		set  func(*find.World)
 		want []string
 	}{
-		"one node":   {func(w *find.World) { w.Nodes = 1 }, []string{"a log was overwritten (nodes=1 is in the way)"}},
-		"steady":     {func(w *find.World) { w.Steady = true }, []string{"a configuration was joint (steady=true is in the way)"}},
+		"one node":   {func(w *find.World) { w.Nodes = 1 }, []string{"a log was overwritten (prevented by nodes=1)"}},
+		"steady":     {func(w *find.World) { w.Steady = true }, []string{"a configuration was joint (prevented by steady=true)"}},
 		"few events": {func(w *find.World) { w.Events = 10 }, []string{"(try more runs or more events)", "warning: next to nothing was tested: no state machine"}},
 		"no faults": {
 			func(w *find.World) { w.Weather, w.Surprises = nil, nil },
-			[]string{"(weather=calm with surprises=0 is in the way)", "note: no run aimed its faults", "warning: next to nothing was tested"},
+			[]string{"(prevented by weather=calm with surprises=0)", "note: targeted faults were off", "warning: next to nothing was tested"},
 		},
 		"requests that the machine refuses": {
 			func(w *find.World) { w.Machine = func() fsm.StateMachine { return &refuser{} } },

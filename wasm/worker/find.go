@@ -104,7 +104,7 @@ func findShortestRun(_ string, h *history.History, _ func(int)) (string, error) 
 func parseArguments(args string, numbers ...any) (script.Condition, error) {
 	words := strings.SplitN(args, " ", len(numbers)+1)
 	if _, err := fmt.Sscan(args, numbers...); err != nil || len(words) <= len(numbers) {
-		return script.Condition{}, fmt.Errorf("%q (legal: %d numbers and a condition)", args, len(numbers))
+		return script.Condition{}, fmt.Errorf("expected %d numbers and a condition, but found %q", len(numbers), args)
 	}
 	return script.ParseCondition(words[len(numbers)])
 }

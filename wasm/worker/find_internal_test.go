@@ -95,9 +95,9 @@ func TestFindRunSaysWhatIsWrong(t *testing.T) {
 	saved := string(page(t).Autosave.Bytes())
 	for _, row := range []struct{ name, input, want string }{
 		{"an unknown task", "dance 1\n" + saved, `unknown task "dance"`},
-		{"a number is missing", "search 0 leaders = 2\n" + saved, `"0 leaders = 2" (legal: 3 numbers and a condition)`},
-		{"no condition", "search 0 1 2\n" + saved, `"0 1 2" (legal: 3 numbers and a condition)`},
-		{"no such shard", "search 3 2 5000 leaders = 2\n" + saved, "no such shard: 3/2 (legal: 0/2 to 1/2)"},
+		{"a number is missing", "search 0 leaders = 2\n" + saved, `expected 3 numbers and a condition, but found "0 leaders = 2"`},
+		{"no condition", "search 0 1 2\n" + saved, `expected 3 numbers and a condition, but found "0 1 2"`},
+		{"no such shard", "search 3 2 5000 leaders = 2\n" + saved, "there is no shard 3/2; the shards are 0/2 to 1/2"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()

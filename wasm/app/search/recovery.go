@@ -59,7 +59,7 @@ func describeStuck(r recovery.Report, text string) string {
 			"The cluster works, but {n} earlier read will never be answered.",
 			"The cluster works, but {n} earlier reads will never be answered.")
 	}
-	return say.Sentences(text, say.Fill("This is a known fault of etcd/raft: “{fault}”.", r.Fault))
+	return say.Sentences(text, say.Fill("This is a known bug in etcd/raft: “{fault}”.", r.Fault))
 }
 
 func describeNoPromise(r recovery.Report) string {

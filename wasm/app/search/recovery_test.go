@@ -21,7 +21,7 @@ func TestWillItRecoverAnswersAndShows(t *testing.T) {
 		future   = " The check played one possible future on a copy of your run."
 		yes      = "Yes. Once the faults stopped, the cluster worked again." + future
 		nobody   = " There was no change of leader while the check waited."
-		fault    = " This is a known fault of etcd/raft: “A read waits at the last voter”."
+		fault    = " This is a known bug in etcd/raft: “A read waits at the last voter”."
 		oldRead  = "The cluster works, but 1 earlier read will never be answered." + fault
 		works    = "The faults have stopped, and the cluster works again."
 		shutDown = "Not by itself: it works only if you shut down S1."

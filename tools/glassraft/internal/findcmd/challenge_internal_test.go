@@ -34,12 +34,12 @@ func TestFindSolvesAChallenge(t *testing.T) {
 		"none in budget":   {[]string{written(t, smallChallenge+"budget 2\n")}, cli.StatusOK, "", "no solution within the budget of 2 moves. The search was complete"},
 		"without a rule":   {[]string{never, "-config", "without=majority-vote"}, cli.StatusFailed, "solution\n  campaign 1\n", "solved in 1 move,"},
 		"one core":         {[]string{file, "-cores", "1", "-depth", "2"}, cli.StatusOK, "", "no solution within 2 moves"},
-		"too few cores":    {[]string{file, "-cores", "-1"}, cli.StatusUsage, "", "-cores -1 is out of range (expected 0 to"},
+		"too few cores":    {[]string{file, "-cores", "-1"}, cli.StatusUsage, "", "-cores must be from 0 to"},
 		"a failing move":   {[]string{written(t, smallChallenge+"budget 1\nallow add-nodes 25\n")}, cli.StatusUndecided, "", "not complete, because a move could not be tried: add-nodes 25"},
 		"a lesson":         {[]string{"first-election"}, cli.StatusUsage, "", "the script is not a challenge"},
 		"a condition":      {[]string{file, "safe"}, cli.StatusUsage, "", "-challenge takes no condition"},
 		"another flag":     {[]string{file, "-runs", "2"}, cli.StatusUsage, "", "no flag other than -depth, -config and -cores"},
-		"a negative depth": {[]string{file, "-depth", "-1"}, cli.StatusUsage, "", "-depth -1 is out of range (expected 0 or more)"},
+		"a negative depth": {[]string{file, "-depth", "-1"}, cli.StatusUsage, "", "-depth must be 0 or more, but is -1"},
 	} {
 		status, out, errs := found(t, append([]string{"-challenge"}, row.args...)...)
 		require.Equal(t, row.status, status, "%s: %s", name, errs)

@@ -27,7 +27,7 @@ func (x *exhaustiveFlags) register(flags *flag.FlagSet) {
 // explore does the exhaustive search and prints the shortest run in which the condition holds.
 func (f *findCommand) explore(ctx context.Context) error {
 	if len(f.conditions) != 1 {
-		return cli.UsageError("-depth takes one condition")
+		return cli.UsageError("-depth takes one condition; join several with \"or\", or search for each in turn")
 	}
 	small := f.exhaustive.world
 	small.Config, small.Begin, small.Nodes = f.world.Config, f.world.Begin, f.world.Nodes
@@ -76,9 +76,9 @@ func (f *findCommand) explore(ctx context.Context) error {
 	case result.All && hasUnjudged:
 		fmt.Fprintf(f.stderr, "%v: never%s.\n", f.conditions[0], checked)
 	case result.All:
-		fmt.Fprintf(f.stderr, "%v: never%s. These are all states that this world has.\n", f.conditions[0], checked)
+		fmt.Fprintf(f.stderr, "%v: never%s. The search covered every reachable state.\n", f.conditions[0], checked)
 	default:
-		fmt.Fprintf(f.stderr, "%v: not within %s%s. There are states beyond that.\n", f.conditions[0], english.Count(result.Depth, "event"), checked)
+		fmt.Fprintf(f.stderr, "%v: not within %s%s. A larger -depth would reach more states.\n", f.conditions[0], english.Count(result.Depth, "event"), checked)
 	}
 	return nil
 }

@@ -146,11 +146,15 @@ func hasOtherFlags(flags *flag.FlagSet, allowed ...string) (has bool) {
 // searchFor does the random or the exhaustive search for some conditions.
 func (f *findCommand) searchFor(ctx context.Context, args []string, flags *flag.FlagSet) error {
 	if len(args) == 0 {
-		return cli.UsageError(`no condition: want one like "leaders = 2"`)
+		return cli.UsageError(`give a condition to search for, as in: glassraft find "leaders = 2"`)
 	}
 	for _, text := range args {
 		c, err := script.ParseCondition(text)
 		if err != nil {
+			joined := strings.Join(args, " ")
+			if _, errJoined := script.ParseCondition(joined); errJoined == nil {
+				return cli.UsageError("put the whole condition in quotes, as in: glassraft find %q", joined)
+			}
 			return cli.UsageError("%q: %v", text, err)
 		}
 		f.conditions = append(f.conditions, c)
@@ -212,10 +216,10 @@ func (f *findCommand) setShard(text string) error {
 	shard, err1 := strconv.ParseUint(i, 10, 31)
 	shards, err2 := strconv.ParseUint(n, 10, 31)
 	if !found || err1 != nil || err2 != nil || shard >= shards {
-		return fmt.Errorf("%q is not a shard (expected i/n with i from 0 to n-1, such as 0/3)", text)
+		return fmt.Errorf("expected i/n with i from 0 to n-1, such as 0/3, but found %q", text)
 	}
 	if shards > shardsMax {
-		return fmt.Errorf("%d shards are too many (expected at most %d)", shards, shardsMax)
+		return fmt.Errorf("there can be at most %d shards, but found %d", shardsMax, shards)
 	}
 	f.search.Shard, f.search.Shards = int(shard), int(shards)
 	return nil

@@ -53,26 +53,27 @@ func TestFindRefusesBadInput(t *testing.T) {
 		args []string
 		want string
 	}{
-		"no condition":               {nil, `no condition: want one like "leaders = 2"`},
+		"no quotes":                  {[]string{"leaders", "=", "2"}, `put the whole condition in quotes, as in: glassraft find "leaders = 2"`},
+		"no condition":               {nil, `give a condition to search for, as in: glassraft find "leaders = 2"`},
 		"a condition with a slip":    {[]string{"leadres = 2"}, `"leadres = 2": unknown subject`},
-		"a shard beyond the last":    {[]string{"-shard", "3/3", "safe"}, `"3/3" is not a shard (expected i/n with i from 0 to n-1, such as 0/3)`},
+		"a shard beyond the last":    {[]string{"-shard", "3/3", "safe"}, `expected i/n with i from 0 to n-1, such as 0/3, but found "3/3"`},
 		"shards of every order":      {[]string{"-depth", "2", "-shard", "0/2", "safe"}, "-depth can't be combined with -shard"},
-		"half a shard":               {[]string{"-shard", "1", "safe"}, `"1" is not a shard (expected i/n with i from 0 to n-1, such as 0/3)`},
-		"unknown weather":            {[]string{"-weather", "calm,bad", "safe"}, `hostility "bad" (legal: calm, lossy, rough, cruel)`},
+		"half a shard":               {[]string{"-shard", "1", "safe"}, `expected i/n with i from 0 to n-1, such as 0/3, but found "1"`},
+		"unknown weather":            {[]string{"-weather", "calm,bad", "safe"}, `expected calm, lossy, rough or cruel, but found "bad"`},
 		"an unknown option":          {[]string{"-config", "prevot=true", "safe"}, `unknown option "prevot" (did you mean prevote?)`},
-		"a break without its need":   {[]string{"-config", "break=applied-unset", "safe"}, "break=applied-unset without durable-machine"},
-		"no nodes":                   {[]string{"-nodes", "0", "safe"}, "0 nodes (legal: 1 to 25)"},
+		"a break without its need":   {[]string{"-config", "break=applied-unset", "safe"}, "break=applied-unset has no effect without durable-machine"},
+		"no nodes":                   {[]string{"-nodes", "0", "safe"}, "the number of nodes must be from 1 to 25, but is 0"},
 		"nothing to resume":          {[]string{"-resume", "safe"}, "-resume needs -save"},
-		"nothing to merge":           {[]string{"-merge"}, "-merge: no file"},
+		"nothing to merge":           {[]string{"-merge"}, "-merge needs the files"},
 		"a folder that is not there": {[]string{"-runs", "100000000", "-save", "none/a.ndjson", "not safe"}, "none/a.ndjson: no such file"},
-		"no runs":                    {[]string{"-runs", "0", "safe"}, "-runs 0 is out of range (expected 1 to 1000000000000)"},
-		"fewer than no cores":        {[]string{"-cores", "-1", "safe"}, "-cores -1 is out of range (expected 0 to 4096)"},
-		"fewer than no elections":    {[]string{"-depth", "3", "-campaigns", "-1", "safe"}, "-campaigns -1 is out of range (expected 0 to 1000000)"},
-		"fewer than no requests":     {[]string{"-depth", "3", "-proposals", "-1", "safe"}, "-proposals -1 is out of range (expected 0 to 1000000)"},
-		"fewer than no crashes":      {[]string{"-depth", "3", "-crashes", "-1", "safe"}, "-crashes -1 is out of range (expected 0 to 1000000)"},
-		"too many cores":             {[]string{"-cores", "100000000", "safe"}, "-cores 100000000 is out of range (expected 0 to 4096)"},
-		"too many shards":            {[]string{"-shard", "0/2000000000", "safe"}, "2000000000 shards are too many (expected at most 1000000)"},
-		"too deep":                   {[]string{"-depth", "2000000000", "safe"}, "-depth 2000000000 is out of range (expected 0 to 1000000)"},
+		"no runs":                    {[]string{"-runs", "0", "safe"}, "-runs must be from 1 to 1000000000000, but is 0"},
+		"fewer than no cores":        {[]string{"-cores", "-1", "safe"}, "-cores must be from 0 to 4096, but is -1"},
+		"fewer than no elections":    {[]string{"-depth", "3", "-campaigns", "-1", "safe"}, "-campaigns must be from 0 to 1000000, but is -1"},
+		"fewer than no requests":     {[]string{"-depth", "3", "-proposals", "-1", "safe"}, "-proposals must be from 0 to 1000000, but is -1"},
+		"fewer than no crashes":      {[]string{"-depth", "3", "-crashes", "-1", "safe"}, "-crashes must be from 0 to 1000000, but is -1"},
+		"too many cores":             {[]string{"-cores", "100000000", "safe"}, "-cores must be from 0 to 4096, but is 100000000"},
+		"too many shards":            {[]string{"-shard", "0/2000000000", "safe"}, "there can be at most 1000000 shards, but found 2000000000"},
+		"too deep":                   {[]string{"-depth", "2000000000", "safe"}, "-depth must be from 0 to 1000000, but is 2000000000"},
 		"merging and searching":      {[]string{"-merge", "-nodes", "5", "x"}, "-merge takes files, and no flag other than -page"},
 		"a file that is not there":   {[]string{"-merge", "none.ndjson"}, "none.ndjson: no such file"},
 	} {
@@ -167,7 +168,7 @@ func TestFindNeverLosesARun(t *testing.T) {
 			require.Empty(t, result.Differences)
 			require.Contains(t, errs.String(), "leaders = 2: in run 29 after 220 events")
 			if row.want == cli.ErrInterrupted {
-				require.Contains(t, errs.String(), "split-votes = 30: not yet")
+				require.Contains(t, errs.String(), "split-votes = 30: no match so far; the search is unfinished")
 				_, merged, _ := found(t, "-merge", row.file)
 				require.Equal(t, out.String(), merged)
 			}
@@ -226,7 +227,7 @@ func TestFindFrom(t *testing.T) {
 		"requests without clients": {[]string{"-from", file, "-runs", "20", "every.value(x) = 1"}, cli.StatusFailed, "every.value(x) = 1: in run "},
 		"a config before":          {[]string{"-config", "break=vote-not-persisted", "-from", file, "-runs", "1", "mistakes > 0"}, cli.StatusFailed, "in run 1"},
 		"a config after":           {[]string{"-from", file, "-config", "break=vote-not-persisted", "-runs", "1", "mistakes > 0"}, cli.StatusFailed, "in run 1"},
-		"another run":              {[]string{"-from", file, "-config", "prevote=false", "safe"}, cli.StatusUsage, "led.txt does something else with -config"},
+		"another run":              {[]string{"-from", file, "-config", "prevote=false", "safe"}, cli.StatusUsage, "led.txt can't be replayed with -config"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -280,7 +281,7 @@ func TestShardsMakeUpTheWholeSearch(t *testing.T) {
 	require.Equal(t, whole[0].Found[0].Script, out)
 	require.Contains(t, errs, "split-votes = 30: never")
 	_, _, errs = found(t, "-merge", files[0], files[2])
-	require.Contains(t, errs, "note: no results of shards 1/3")
+	require.Contains(t, errs, "note: the results of these shards are missing: 1/3")
 }
 
 // A search that was interrupted and resumed must end like one that was not.
@@ -315,7 +316,7 @@ func TestResumeContinues(t *testing.T) {
 		"changed":        {strings.Replace(string(line), `"done":5`, `"done":7`, 1), args, "damaged results: the checksum"},
 		"empty":          {"", args, "damaged results"},
 		"another search": {string(line), []string{"-events", "61", "-save", file, "-resume", "split-votes = 30"}, "holds the results of another search"},
-		"no -resume":     {string(line), []string{"-events", "60", "-save", file, "split-votes = 30"}, "the file exists (-resume continues from it)"},
+		"no -resume":     {string(line), []string{"-events", "60", "-save", file, "split-votes = 30"}, "already exists; add -resume"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			require.NoError(t, os.WriteFile(file, []byte(row.content), 0o644))
@@ -337,17 +338,17 @@ func TestFindCountsKnownFaultsOnRequest(t *testing.T) {
 	for _, flags := range [][]string{{"-known-faults"}, {"-known-faults", "-plain", "-runs", "30"}, {"-from", "../../../../core/testdata/faults/empty-change-in-joint.txt"}} {
 		status, out, errs := found(t, append(flags, condition)...)
 		require.Equal(t, cli.StatusFailed, status, errs)
-		require.Contains(t, out, "# This is a known fault of the library: "+link)
-		require.Contains(t, errs, "note: this is a known fault of the library: "+address+"\n")
+		require.Contains(t, out, "# This is a known bug in etcd/raft: "+link)
+		require.Contains(t, errs, "note: this is a known bug in etcd/raft: "+address+"\n")
 	}
 
 	var errs strings.Builder
 	coverage := map[string]int{"checks complete": 9, "known-fault an-empty-change-in-a-joint-configuration": 2}
 	results := shardResults{Conditions: []string{condition}, Runs: 9, Finished: true, Coverage: coverage, Found: make([]foundRun, 1)}
 	require.NoError(t, (&findCommand{stderr: &errs, pageAddress: page}).report(results))
-	require.Contains(t, errs.String(), "note: 2 runs ended at a known fault of the library: An empty change in a joint configuration ("+address+")\n")
-	require.Contains(t, errs.String(), "note: the search passed over 2 of 9 runs;")
-	require.Contains(t, errs.String(), condition+": never, apart from known faults\n")
+	require.Contains(t, errs.String(), "note: 2 runs hit a known bug in etcd/raft: An empty change in a joint configuration ("+address+")\n")
+	require.Contains(t, errs.String(), "note: skipped 2 of 9 runs because of known bugs;")
+	require.Contains(t, errs.String(), condition+": never, apart from known bugs\n")
 }
 
 // A flag or a word of -config must stay as it is even if it has its default value, and it makes another search.
@@ -363,6 +364,6 @@ func TestFindKeepsWhatIsSet(t *testing.T) {
 	require.Contains(t, list[0].World, "fixed=[async-storage-writes events nodes prevote]")
 	_, _, merged := found(t, "-merge", file)
 	for _, text := range []string{errs, merged} {
-		require.Contains(t, text, "a crash lost asynchronous writes (async-storage-writes=false is in the way)")
+		require.Contains(t, text, "a crash lost asynchronous writes (prevented by async-storage-writes=false)")
 	}
 }

@@ -12,7 +12,7 @@ import (
 // an incomplete search that has found nothing.
 func (f *findCommand) merge(files []string, needsAll bool) error {
 	if len(files) == 0 {
-		return cli.UsageError("-merge: no file: want those that -save has written")
+		return cli.UsageError("-merge needs the files that -save has written")
 	}
 	shards := map[int]shardResults{}
 	var first shardResults
@@ -26,7 +26,7 @@ func (f *findCommand) merge(files []string, needsAll bool) error {
 				first = r
 			}
 			if !r.isSameSearch(first) {
-				return cli.UsageError("%s holds the results of another search than %s%s", name, files[0], plainAdvice(r, first))
+				return cli.UsageError("%s and %s hold the results of different searches%s", name, files[0], plainAdvice(r, first))
 			}
 			if r.Done >= shards[r.Shard].Done {
 				shards[r.Shard] = r
@@ -64,7 +64,7 @@ func (f *findCommand) combineShards(first shardResults, shards map[int]shardResu
 		}
 		if !r.Finished {
 			total.Finished = false
-			fmt.Fprintf(f.stderr, "note: shard %d/%d has done its runs only up to %d of %d\n", shard, r.Shards, r.Done, r.Total)
+			fmt.Fprintf(f.stderr, "note: shard %d/%d is unfinished: it has reached run %d of %d\n", shard, r.Shards, r.Done, r.Total)
 		}
 		total.Runs += r.Runs
 		total.Events += r.Events
@@ -81,7 +81,7 @@ func (f *findCommand) combineShards(first shardResults, shards map[int]shardResu
 		missing = append(missing[:namedMax], fmt.Sprintf("and %d more", more))
 	}
 	if len(missing) > 0 {
-		fmt.Fprintf(f.stderr, "note: no results of shards %s\n", strings.Join(missing, ", "))
+		fmt.Fprintf(f.stderr, "note: the results of these shards are missing: %s\n", strings.Join(missing, ", "))
 	}
 	return total
 }

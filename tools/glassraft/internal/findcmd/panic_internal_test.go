@@ -77,5 +77,5 @@ func TestAnEarlierSearchThatOnlyCountedAPanicIsUndecided(t *testing.T) {
 	require.Contains(t, string(known), "effect NodePanicked")
 	status, _, errs = found(t, "-merge", written(t, string(known)))
 	require.Equal(t, cli.StatusOK, status, errs)
-	require.Contains(t, errs, "apart from known faults")
+	require.Contains(t, errs, "apart from known bugs")
 }

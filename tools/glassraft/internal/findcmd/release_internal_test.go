@@ -62,7 +62,7 @@ func TestInterruptedSearchOfRelease2IsResumed(t *testing.T) {
 	suite.FullOnly(t, "repeats a search")
 	t.Parallel()
 	_, _, errs := found(t, "-merge", release2+"interrupted.ndjson", release2+"shard-1.ndjson")
-	require.Contains(t, errs, "term > 1000: not yet")
+	require.Contains(t, errs, "term > 1000: no match so far; the search is unfinished")
 	file, errs := resumed(t, release2+"interrupted.ndjson", shardOfRelease("0/2"))
 	require.Contains(t, errs, "leaders = 2: in run 36 after 362 events")
 	requireMerged(t, file, release2+"shard-1.ndjson")
@@ -151,7 +151,7 @@ func TestFinishedSearchOfRelease3WithOptionsIsResumed(t *testing.T) {
 		"-runs", "30", "-events", "400", "-config", "prevote=true", "-clients", "1", "-known-faults", "any.panic != none",
 	})
 	require.Contains(t, errs, "any.panic != none: in run 2 after 119 events")
-	require.Contains(t, errs, "this is a known fault of the library")
+	require.Contains(t, errs, "this is a known bug in etcd/raft")
 }
 
 // Release 4 called this run stuck only because its check crashed a node.
@@ -178,7 +178,8 @@ func TestAPanicThatRelease16FoundIsMergedAndResumed(t *testing.T) {
 		status, out, errs := found(t, "-merge", saved)
 		require.Equal(t, cli.StatusFailed, status, errs)
 		require.Contains(t, errs, "not safe: no violation was found, but a node panics")
-		require.Equal(t, string(want), out)
+		// A resumed search writes the script again, with today's comment.
+		require.Equal(t, string(want), strings.Replace(out, "known bug in etcd/raft", "known fault of the library", 1))
 		requirePanicScript(t, out)
 	}
 }

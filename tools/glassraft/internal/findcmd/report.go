@@ -22,7 +22,7 @@ import (
 func (f *findCommand) report(r shardResults) error {
 	rate := ""
 	if r.Seconds > 0 {
-		rate = fmt.Sprintf(" in %.1f s, %.0f a second", r.Seconds, float64(r.Events)/r.Seconds)
+		rate = fmt.Sprintf(" in %.1f s, %.0f events a second", r.Seconds, float64(r.Events)/r.Seconds)
 	}
 	fmt.Fprintf(f.stderr, "%s with %s%s\n", english.Count(r.Runs, "run"), english.Count(r.Events, "event"), rate)
 	fmt.Fprint(f.stderr, find.Coverage(r.Coverage))
@@ -70,12 +70,12 @@ func (f *findCommand) report(r shardResults) error {
 			}
 			caveat := gapCaveat(safetyHasGaps || stepsHaveGaps || recoveryHasGaps || unjudged.Runs > 0)
 			if len(known) > 0 {
-				caveat += ", apart from known faults"
+				caveat += ", apart from known bugs"
 			}
 			fmt.Fprintf(f.stderr, "%s: never%s\n", r.Conditions[i], caveat)
 			continue
 		case each.Seed == 0:
-			fmt.Fprintf(f.stderr, "%s: not yet\n", r.Conditions[i])
+			fmt.Fprintf(f.stderr, "%s: no match so far; the search is unfinished\n", r.Conditions[i])
 			continue
 		}
 		found = true
@@ -103,7 +103,7 @@ func (f *findCommand) report(r shardResults) error {
 				"If the script's last expect fails, delete that line; quiet still plays those faults")
 		}
 		if path := knownFaultPath.FindString(each.Script); path != "" {
-			fmt.Fprintf(f.stderr, "note: this is a known fault of the library: %s\n", f.docLink(path))
+			fmt.Fprintf(f.stderr, "note: this is a known bug in etcd/raft: %s\n", f.docLink(path))
 		}
 		if address := f.pageLink(each.Script); address != "" {
 			fmt.Fprintf(f.stderr, "%s\n", address)
@@ -133,16 +133,16 @@ func (r shardResults) verdict(i int) error {
 	return r.progress().Verdict(c)
 }
 
-// reportKnownFaults says how many of all runs were passed over, and at which faults.
+// reportKnownFaults says how many of all runs were skipped, and because of which known bugs.
 func (f *findCommand) reportKnownFaults(known []find.KnownFault, runs int) {
-	passedOver := 0
+	skipped := 0
 	for _, fault := range known {
 		fault.Link = f.docLink(fault.Link)
 		fmt.Fprintf(f.stderr, "note: %v\n", fault)
-		passedOver += fault.Runs
+		skipped += fault.Runs
 	}
-	if passedOver > 0 {
-		fmt.Fprintf(f.stderr, "note: the search passed over %d of %s; with -known-faults, they count\n", passedOver, english.Count(runs, "run"))
+	if skipped > 0 {
+		fmt.Fprintf(f.stderr, "note: skipped %d of %s because of known bugs; use -known-faults to report them\n", skipped, english.Count(runs, "run"))
 	}
 }
 

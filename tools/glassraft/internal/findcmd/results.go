@@ -129,14 +129,14 @@ func readResults(name string) ([]shardResults, error) {
 			return nil, fmt.Errorf("%s:%d: damaged results: %w", name, i+1, err)
 		}
 		if r.Version != resultsVersion {
-			return nil, fmt.Errorf("%s:%d: results of version %d (this program reads version %d)", name, i+1, r.Version, resultsVersion)
+			return nil, fmt.Errorf("%s:%d: the results have version %d, but this program only reads version %d", name, i+1, r.Version, resultsVersion)
 		}
 		again, err := r.marshalLine()
 		if err != nil || !bytes.Equal(bytes.TrimSuffix(again, []byte("\n")), line) {
 			return nil, fmt.Errorf("%s:%d: damaged results: the checksum is not %s", name, i+1, r.Checksum)
 		}
 		if !r.isConsistent() {
-			return nil, fmt.Errorf("%s:%d: damaged results: no search has these numbers", name, i+1)
+			return nil, fmt.Errorf("%s:%d: damaged results: their numbers contradict each other", name, i+1)
 		}
 		if err := r.checkMeanings(); err != nil {
 			return nil, fmt.Errorf("%s:%d: %w", name, i+1, err)
@@ -179,7 +179,7 @@ func (f *findCommand) newCheckpointer() (*checkpointer, error) {
 	case f.saveFile == "" || errors.Is(err, os.ErrNotExist):
 		return k, nil // A batch job can pass -resume on its first start, too.
 	case !f.resume:
-		return nil, cli.UsageError("-save %s: the file exists (-resume continues from it)", f.saveFile)
+		return nil, cli.UsageError("%s already exists; add -resume to continue that search, or give -save another file", f.saveFile)
 	}
 	list, err := readResults(f.saveFile)
 	if err != nil {

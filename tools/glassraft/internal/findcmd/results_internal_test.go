@@ -35,7 +35,7 @@ func TestFindRefusesImpossibleResults(t *testing.T) {
 		require.NoError(t, err)
 		status, _, errs := found(t, "-merge", written(t, string(line)))
 		require.Equal(t, cli.StatusUsage, status, name)
-		require.Contains(t, errs, ":1: damaged results: no search has these numbers", name)
+		require.Contains(t, errs, ":1: damaged results: their numbers contradict each other", name)
 	}
 }
 
