@@ -244,9 +244,9 @@ func TestSlowEmbeddedPageObeysOnlyItsParent(t *testing.T) {
 		]) frame.contentWindow.postMessage(message, "*");
 	})()`)
 	p.WaitUntil(t, `heard.some(({ id }) => id === 8)`)
-	const legal = " (legal: next, advance, back, play, pause)"
+	const expected = "; expected one of next, advance, back, play, pause"
 	require.Equal(t, []string{
-		`6 unknown call "constructor"` + legal, `7 unknown call "xxxxxxxxxxxxxxxxxxxx"` + legal, "undefined 2", "8 2",
+		`6 unknown call "constructor"` + expected, `7 unknown call "xxxxxxxxxxxxxxxxxxxx"` + expected, "undefined 2", "8 2",
 	}, evaluate[[]string](p, `heard.map(({ id, error, step }) => id + " " + (error ?? step))`))
 
 	// The surrounding page learns nothing about a lesson that readers open in the frame themselves.

@@ -31,10 +31,10 @@ func prepareBuild(flags *flag.FlagSet) cli.RunFunc {
 	shareAnyway := flags.Bool("share-anyway", false, "with -open, accept text that looks like a comment, although students will see it")
 	return func(ctx context.Context, _ []string, stdout, _ io.Writer) error {
 		if *quality < 0 || *quality > site.BrotliMax {
-			return cli.UsageError("-brotli %d: want 0 to %d", *quality, site.BrotliMax)
+			return cli.UsageError("-brotli must be from 0 to %d, but is %d", site.BrotliMax, *quality)
 		}
 		if *dir == "" {
-			return cli.UsageError("-o is empty: want a folder")
+			return cli.UsageError("-o is empty; name a folder")
 		}
 		if *open != "" && *single == "" {
 			return cli.UsageError("-open needs -single, as in: -single demo.html -open %s", *open)

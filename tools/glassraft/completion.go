@@ -12,7 +12,7 @@ import (
 func completionSubcommand(p *cli.Program) cli.Subcommand {
 	run := func(_ context.Context, shells []string, stdout, _ io.Writer) error {
 		if len(shells) != 1 {
-			return cli.UsageError("want one shell: bash, zsh or fish")
+			return cli.UsageError("name one shell: bash, zsh or fish")
 		}
 		text, err := p.Completion(shells[0])
 		if err == nil {

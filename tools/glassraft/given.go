@@ -72,7 +72,7 @@ func prepareGiven(flags *flag.FlagSet) cli.RunFunc {
 func readGivenLogs(args []string, stdin io.Reader) (string, error) {
 	switch {
 	case len(args) > 1:
-		return "", cli.UsageError(`%d arguments: put all logs in one pair of quotes, as in "1 2 / 1 3"`, len(args))
+		return "", cli.UsageError(`expected one argument, but found %d; put all logs in one pair of quotes, as in "1 2 / 1 3"`, len(args))
 	case len(args) == 1 && args[0] != cli.StdinArgument:
 		return args[0], nil
 	}

@@ -88,7 +88,7 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 	flags.StringVar(&settings.Encoding, "encoding", "", "the `encoding` of files that are neither UTF-8 nor marked as UTF-16, such as windows-1252, gb18030 or shift_jis")
 	return func(ctx context.Context, results []string, stdout, stderr io.Writer) error {
 		if len(results) == 0 {
-			return cli.UsageError("no results: want files, folders or links, or - for standard input")
+			return cli.UsageError("name the results to grade: files, folders or links, or - for standard input")
 		}
 		if *classList != "" && len(challenges) == 0 {
 			return cli.UsageError("-class needs -challenge for each challenge that you have set")
@@ -116,7 +116,7 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 		case err != nil:
 			return err
 		case len(graded.Rows) == 0:
-			return cli.UsageError("no results in %s", strings.Join(results, ", "))
+			return cli.UsageError("found no results in %s", strings.Join(results, ", "))
 		case *classList != "" && graded.Gradebook == nil:
 			printEncodings(stderr)
 			return cli.UsageError("-class %s: it is neither UTF-8 nor marked as UTF-16; save it as CSV UTF-8, or give its encoding with -encoding", *classList)
@@ -185,7 +185,7 @@ func writeFilled(t *table.Table, fills int, output string, stderr io.Writer) err
 	case fills != len(book.Challenges):
 		return cli.UsageError("-fill: give it once for each challenge, in this order: “%s”", strings.Join(book.Challenges, "”, “"))
 	case book.Filled == nil:
-		return cli.UsageError("-fill: want a column")
+		return cli.UsageError("-fill is empty; name a column")
 	case book.Filled.Problem != "":
 		return cli.UsageError("-fill and -points: %s", book.Filled.Problem)
 	}

@@ -34,7 +34,7 @@ func gradeInput(settings table.Settings, challenges, results []string, classList
 	}
 	for _, name := range slices.Concat(challenges, results, []string{classList, assigned}) {
 		if output != "" && name != "" && resolvePath(name) == g.output {
-			return g.Input, cli.UsageError("-o would overwrite %s", name)
+			return g.Input, cli.UsageError("-o would overwrite the input %s; name another file", name)
 		}
 	}
 	if err := g.addClass(classList); err != nil {
@@ -122,7 +122,7 @@ func (g *gradeFiles) addResults(name string, index int) error {
 	case err != nil && (strings.Contains(name, "#result") || strings.HasPrefix(name, "result1.") && len(name) > 40):
 		g.Results = append(g.Results, grade.Text(fmt.Sprint("link ", index+1), name))
 	case err != nil:
-		return cli.UsageError("open %s: %v", name, errors.Unwrap(err))
+		return cli.UsageError("cannot open %s: %v", name, errors.Unwrap(err))
 	case info.IsDir():
 		g.addFolder(name)
 	default:

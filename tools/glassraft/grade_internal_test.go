@@ -82,7 +82,7 @@ func TestGrade(t *testing.T) {
 		{marks("-class", filepath.Join(own, "excel.csv"), "-encoding", "windows-1252"), cli.StatusOK, "Zoë", "excel.csv was read as windows-1252."},
 		{marks("-fill", "HW 4"), cli.StatusUsage, "", "what “HW 4” is worth"},
 		{marks("-fill", "HW"), cli.StatusUsage, "", "fits several columns"},
-		{marks("-fill", ""), cli.StatusUsage, "", "want a column"},
+		{marks("-fill", ""), cli.StatusUsage, "", "name a column"},
 		{marks("-fill", "C", "-fill", "D"), cli.StatusUsage, "", "once for each challenge"},
 		{marks("-fill", "C", "-points", "1", "-points", "2"), cli.StatusUsage, "", "-points was given 2 times"},
 		{marks("-points", "1"), cli.StatusUsage, "", "-points needs -fill"},
@@ -95,7 +95,7 @@ func TestGrade(t *testing.T) {
 		{[]string{"-o", csv, csv}, cli.StatusUsage, "", "-o would overwrite"},
 		{[]string{"missing"}, cli.StatusUsage, "", "open missing: "},
 		{[]string{t.TempDir()}, cli.StatusUsage, "", "no results in "},
-		{nil, cli.StatusUsage, "", "no results: want"},
+		{nil, cli.StatusUsage, "", "name the results to grade"},
 		{[]string{"-h"}, cli.StatusOK, "Use this for homework, not exams", ""},
 		{[]string{"-challenge", homework, "-o", csv, results}, cli.StatusOK, "", oneSolved},
 		{[]string{"-challenge", homework, "-o", csv, results}, cli.StatusOK, "", oneSolved}, // Its own output is no result.

@@ -67,7 +67,7 @@ func TestNamesAreListedAndSuggested(t *testing.T) {
 	for _, args := range [][]string{{"play", "first-electon"}, {"find", "-from", "first-electon", "safe"}} {
 		var out, errs strings.Builder
 		require.NotEqual(t, cli.StatusOK, program.Run(t.Context(), args, &out, &errs))
-		require.Contains(t, errs.String(), "(did you mean first-election? glassraft list prints all names)")
+		require.Contains(t, errs.String(), "(did you mean first-election?)")
 	}
 	var errs strings.Builder
 	require.Equal(t, cli.StatusUsage, program.Run(t.Context(), []string{"play", "figure-8"}, io.Discard, &errs))

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"strings"
 	"text/tabwriter"
 
 	"glassraft/tools/glassraft/internal/cli"
@@ -31,7 +32,7 @@ func listCourse(_ context.Context, args []string, stdout, _ io.Writer) error {
 	}
 	isKind := only == "" || only == "lessons" || only == "challenges"
 	if len(args) > 1 || !isKind {
-		return cli.UsageError("want lessons, challenges or no argument")
+		return cli.UsageError(`expected "lessons", "challenges" or no argument, but found %q`, strings.Join(args, " "))
 	}
 	w := tabwriter.NewWriter(stdout, 0, 0, 2, ' ', 0)
 	if only != "challenges" {

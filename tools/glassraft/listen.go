@@ -29,7 +29,7 @@ const (
 func listen(ctx context.Context, address string, chosen bool, stderr io.Writer) (net.Listener, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
-		return nil, cli.UsageError("-addr %q: want host:port, such as %s", address, defaultAddress)
+		return nil, cli.UsageError("-addr needs a host and a port, such as %s, but found %q", defaultAddress, address)
 	}
 	var config net.ListenConfig
 	listener, err := config.Listen(ctx, "tcp", address)

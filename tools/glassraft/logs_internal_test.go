@@ -142,10 +142,10 @@ func TestLogs(t *testing.T) {
 		{"a script", []string{"-play", killed}, cli.StatusOK, "glassraft 1\nconfig prevote=true", ""},
 		{"the script of a term", []string{"-play", "-term", "2", killed}, cli.StatusOK, "title S2 wins, as etcd-2 won the election for term 2", ""},
 		{"a term that nobody won", []string{"-play", "-term", "7", killed}, cli.StatusFailed, "", "glassraft logs: no successful election in term 7 (the logs have terms 2, 3)\n"},
-		{"a term without -play", []string{"-term", "7", killed}, cli.StatusUsage, "", "glassraft logs: -term 7 without -play; -h shows the usage\n"},
-		{"a script as JSON", []string{"-json", "-play", killed}, cli.StatusUsage, "", "-json with -play"},
+		{"a term without -play", []string{"-term", "7", killed}, cli.StatusUsage, "", "glassraft logs: -term needs -play\n"},
+		{"a script as JSON", []string{"-json", "-play", killed}, cli.StatusUsage, "", "-json and -play cannot be combined"},
 		{"another program's log as JSON", []string{"-json", other}, cli.StatusUsage, "", "glassraft logs: "},
-		{"no file", nil, cli.StatusUsage, "", "no file: want the logs of one or more members"},
+		{"no file", nil, cli.StatusUsage, "", "name the log files of one or more members"},
 		{"a missing file", []string{"none.log"}, cli.StatusUsage, "", "open none.log: no such file or directory"},
 		{"another program's log", []string{other}, cli.StatusUsage, "", "found no etcd log lines about Raft (expected lines such as"},
 	} {

@@ -38,13 +38,13 @@ func TestRunWithoutWork(t *testing.T) {
 		{"a slip", []string{"sevre"}, cli.StatusUsage, "", `unknown subcommand "sevre" (did you mean serve?)`},
 		{"a slip in capitals", []string{"BULD"}, cli.StatusUsage, "", `unknown subcommand "BULD" (did you mean build?)`},
 		{"nothing like it", []string{"frobnicate"}, cli.StatusUsage, "", `unknown subcommand "frobnicate"; glassraft help lists them`},
-		{"an unknown flag", []string{"build", "-quick"}, cli.StatusUsage, "", "glassraft build: flag provided but not defined: -quick; -h shows the usage"},
-		{"a flag that is no number", []string{"build", "-brotli", "best"}, cli.StatusUsage, "", `invalid value "best" for flag -brotli`},
-		{"a quality too high", []string{"build", "-brotli", "12"}, cli.StatusUsage, "", "glassraft build: -brotli 12: want 0 to 11"},
-		{"no folder", []string{"build", "-o", ""}, cli.StatusUsage, "", "glassraft build: -o is empty: want a folder"},
+		{"an unknown flag", []string{"build", "-quick"}, cli.StatusUsage, "", "glassraft build: unknown flag -quick; -h lists the flags"},
+		{"a flag that is no number", []string{"build", "-brotli", "best"}, cli.StatusUsage, "", `-brotli: expected a whole number, but found "best"`},
+		{"a quality too high", []string{"build", "-brotli", "12"}, cli.StatusUsage, "", "glassraft build: -brotli must be from 0 to 11, but is 12"},
+		{"no folder", []string{"build", "-o", ""}, cli.StatusUsage, "", "glassraft build: -o is empty; name a folder"},
 		{"a file to open without a page", []string{"build", "-open", "a.txt"}, cli.StatusUsage, "", "glassraft build: -open needs -single"},
 		{"too much", []string{"serve", "now"}, cli.StatusUsage, "", `glassraft serve: unexpected argument "now"`},
-		{"no port", []string{"serve", "-addr", "localhost"}, cli.StatusUsage, "", `glassraft serve: -addr "localhost": want host:port`},
+		{"no port", []string{"serve", "-addr", "localhost"}, cli.StatusUsage, "", `glassraft serve: -addr needs a host and a port`},
 		{"no such port", []string{"serve", "-addr", "127.0.0.1:99999"}, cli.StatusFailed, "", "glassraft serve: -addr 127.0.0.1:99999: "},
 	}
 	for _, test := range tests {

@@ -43,7 +43,7 @@ func main() {
 
 func run(ctx context.Context, o options) error {
 	if o.turns < 1 {
-		return fmt.Errorf("-turns %d (legal: at least 1)", o.turns)
+		return fmt.Errorf("-turns must be 1 or more, but is %d", o.turns)
 	}
 	chosen := slices.DeleteFunc(slices.Clone(measurements), func(m measurement) bool {
 		return !strings.Contains(m.name, o.only) || m.skipInComparison && o.against != ""

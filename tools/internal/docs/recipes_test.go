@@ -71,7 +71,7 @@ func TestTheSlurmRecipeAnnouncesItsResult(t *testing.T) {
 	for name, row := range map[string]struct{ flags, runs, lost, status, says string }{
 		"no bug":          {"", "12", "", "0", "not safe: never"},
 		"a bug":           {"-config break=vote-not-persisted", "5000", "", "1", "not safe: in run "},
-		"a missing shard": {"", "12", "1", "3", "no results of shards 1/3"},
+		"a missing shard": {"", "12", "1", "3", "the results of these shards are missing: 1/3"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -53,7 +53,7 @@ func guessable(t *testing.T, course []web.Lesson) []string {
 	}
 	for place, n := range right {
 		if 100*n < placeMin*questions || 100*n > placeMax*questions {
-			list = append(list, fmt.Sprintf("place %d is right in %d of %d questions (legal: %d to %d %%)", place+1, n, questions, placeMin, placeMax))
+			list = append(list, fmt.Sprintf("place %d is right in %d of %d questions (expected %d to %d %%)", place+1, n, questions, placeMin, placeMax))
 		}
 	}
 	return list

@@ -15,7 +15,7 @@ func parseRequest(text string) (string, error) {
 	session, rest := cutSession(text)
 	if view.CheckRequest(text) == nil {
 		if long, _ := fsm.ParseCommand(rest); strings.Contains(long.Key, "=") && !strings.Contains(rest, `"`) { // as in set x=1, y=2
-			return "", say.Error("Write it like this: x=5, get x or del x. Use @anna/1 x=5 for client anna’s request 1.")
+			return "", say.Error("Write one key at a time, either as x=5 or as set x 5.")
 		}
 		return text, nil
 	}
@@ -31,17 +31,44 @@ func parseRequest(text string) (string, error) {
 	verb, _, _ := strings.Cut(rest, " ")
 	switch usage := fsm.Verb(verb).Usage(); {
 	case !ok && usage != "":
-		return "", say.Error("Write it like this: {request}", say.Verbatim(usage))
-	case ok && session != "" && view.CheckRequest(session+"get x") != nil:
+		return "", longFormError(rest, usage)
+	case strings.HasPrefix(rest, "@"), session != "" && view.CheckRequest(session+"get x") != nil:
 		return "", say.Error("A session needs a short name in plain English letters and a number from 1, as in @anna/1 x=5.")
-	case !isValid, strings.HasPrefix(command.Key, "@"):
-		return "", say.Error("Write it like this: x=5, get x or del x. Use @anna/1 x=5 for client anna’s request 1.")
+	case !isValid:
+		return "", shortFormError(command)
 	case namesSeveralKeys(command):
 		return "", say.Error("Write one key at a time, or type: {request}", suggestion)
 	case command.Verb == fsm.Set && strings.TrimRight(command.Key, operators) != command.Key:
 		return "", say.Error("Values are text. Write x=5, or type: {request}", suggestion)
 	}
 	return request, nil
+}
+
+// longFormError says why a command with a known verb doesn't have the form of usage.
+func longFormError(command, usage string) error {
+	switch words, needed := len(strings.Fields(command)), len(strings.Fields(usage)); {
+	case strings.ContainsAny(command, "\"'`"):
+		return say.Error("A quote is misplaced or not closed. Put double quotes around the whole key or value: {request}", say.Verbatim(`set x "it's on"`))
+	case words < needed:
+		return say.Error("A word is missing. Write it like this: {request}", say.Verbatim(usage))
+	case words > needed:
+		return say.Error("There are too many words. Write {request}, with double quotes around any text that has spaces.", say.Verbatim(usage))
+	}
+	return say.Error("The request is too long, or has a character that isn’t allowed, such as a tab.")
+}
+
+// shortFormError says what is wrong with the result of parseShortForm.
+func shortFormError(c fsm.Command) error {
+	isWrite := c.Verb == fsm.Set || c.Verb == fsm.Append
+	switch {
+	case isWrite && c.Key == "":
+		return say.Error("The key is missing. Write it like this: x=5")
+	case isWrite && !isWord(c.Key):
+		return say.Error("The key must be one word. Write it like this: x=5")
+	case isWrite && c.Value == "":
+		return say.Error("The value is missing. Write it like this: x=5")
+	}
+	return say.Error("That isn’t a request. Write it like this: x=5, get x or del x.")
 }
 
 const (

@@ -41,13 +41,24 @@ func TestAnAmbiguousShortFormIsRefusedWithACommandThatWorks(t *testing.T) {
 	require.ErrorContains(t, err, "plain English letters")
 }
 
-func TestAVerbWithTheWrongOperandsGetsItsUsage(t *testing.T) {
+func TestARefusedRequestSaysWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]string{
-		"cas x 5": "cas KEY OLD NEW", "@anna/1 append x": "append KEY VALUE", "get": "get KEY", "set x a b": "set KEY VALUE",
+		"cas x 5":          "A word is missing. Write it like this: cas KEY OLD NEW",
+		"@anna/1 append x": "A word is missing. Write it like this: append KEY VALUE",
+		"set x a b":        "There are too many words. Write set KEY VALUE, with",
+		`set x "a`:         "A quote is misplaced or not closed.",
+		"set x 5\x00":      "has a character that isn’t allowed",
+		"set x=1, y=2":     "Write one key at a time",
+		"=5":               "The key is missing.",
+		"a b=5":            "The key must be one word.",
+		"x=":               "The value is missing.",
+		"@anna x=5":        "A session needs",
+		"@anna/0 x=5":      "A session needs",
+		"hello":            "That isn’t a request.",
 	} {
 		_, err := parseRequest(typed)
-		require.EqualError(t, err, "Write it like this: "+want, typed)
+		require.ErrorContains(t, err, want, typed)
 	}
 	request, err := parseRequest("set = 5 6") // A key may be named like a verb.
 	require.NoError(t, err)

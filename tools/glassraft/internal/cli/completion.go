@@ -43,7 +43,7 @@ func (p Program) Completion(shell string) (string, error) {
 	case "fish":
 		return fishCompletion(all), nil
 	}
-	return "", UsageError("unknown shell %q (expected one of %s)", shell, strings.Join(Shells, ", "))
+	return "", UsageError("unknown shell %q; expected one of %s", shell, strings.Join(Shells, ", "))
 }
 
 // summaryOf returns a description up to its first semicolon or full stop, without the characters that mean something to a shell.

@@ -1,9 +1,14 @@
 package cli
 
 import (
+	"errors"
 	"flag"
+	"fmt"
 	"os"
+	"strconv"
 	"strings"
+
+	"glassraft/core/script"
 )
 
 // StdinArgument is the argument that stands for standard input, as in other commands.
@@ -22,16 +27,61 @@ func parseFlags(flags *flag.FlagSet, args []string) (others []string, err error)
 			others, args = append(others, next), args[1:]
 			continue
 		}
-		words := 1
-		if f := flags.Lookup(strings.TrimLeft(next, "-")); f != nil && !isBoolFlag(f) {
-			words = min(2, len(args))
-		}
-		if err := flags.Parse(args[:words]); err != nil {
+		if args, err = parseFlag(flags, args); err != nil {
 			return nil, err
 		}
-		args = args[words:]
 	}
 	return others, nil
+}
+
+// parseFlag parses the flag at the start of args, and returns the arguments after it. It accepts the same forms as
+// package flag, whose errors don't say what to write instead.
+func parseFlag(flags *flag.FlagSet, args []string) (rest []string, err error) {
+	name, value, hasValue := strings.Cut(strings.TrimPrefix(args[0][1:], "-"), "=")
+	f, rest := flags.Lookup(name), args[1:]
+	switch {
+	case f == nil:
+		return nil, unknownFlag(flags, name)
+	case hasValue:
+	case isBoolFlag(f):
+		value = "true"
+	case len(rest) == 0:
+		return nil, fmt.Errorf("-%s needs a value after it; -h describes the flags", name)
+	default:
+		value, rest = rest[0], rest[1:]
+	}
+	if err := flags.Set(name, value); err != nil {
+		return nil, invalidValue(f, value, err)
+	}
+	return rest, nil
+}
+
+// unknownFlag returns the error for a name that is not a flag, or flag.ErrHelp.
+func unknownFlag(flags *flag.FlagSet, name string) error {
+	if name == "h" || name == "help" {
+		return flag.ErrHelp
+	}
+	var names []string
+	flags.VisitAll(func(f *flag.Flag) { names = append(names, f.Name) })
+	if nearest, found := script.Nearest(name, names); found {
+		return fmt.Errorf("unknown flag -%s (did you mean -%s?)", name, nearest)
+	}
+	return fmt.Errorf("unknown flag -%s; -h lists the flags", name)
+}
+
+// invalidValue returns the error for a value that a flag has rejected with err.
+func invalidValue(f *flag.Flag, value string, err error) error {
+	getter, isBuiltIn := f.Value.(flag.Getter)
+	if !isBuiltIn {
+		return fmt.Errorf("-%s: %w", f.Name, err)
+	}
+	if _, isBool := getter.Get().(bool); isBool {
+		return fmt.Errorf("-%s: expected true or false, but found %q", f.Name, value)
+	}
+	if _, err := strconv.ParseInt(value, 0, 0); !errors.Is(err, strconv.ErrSyntax) {
+		return fmt.Errorf("-%s: %s is out of range; -h describes the flags", f.Name, value)
+	}
+	return fmt.Errorf("-%s: expected a whole number, but found %q", f.Name, value)
 }
 
 // isBoolFlag reports whether a flag takes no value.

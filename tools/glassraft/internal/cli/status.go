@@ -17,9 +17,6 @@ const (
 // ErrUsage marks errors in the command line or an input file, as opposed to failed work.
 var ErrUsage = errors.New("bad usage")
 
-// ErrInScript is an ErrUsage about a mistake in a script, with which the command's usage doesn't help.
-var ErrInScript = UsageError("mistake in a script")
-
 // ErrInterrupted means that a signal ended the work.
 var ErrInterrupted = errors.New("interrupted")
 

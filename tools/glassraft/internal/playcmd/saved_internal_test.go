@@ -100,7 +100,7 @@ func TestRewritingKeepsTheFormOfAFile(t *testing.T) {
 	require.Equal(t, cli.StatusFailed, run(t.Context(), []string{"play", "-rewrite", file}, &out, &errs))
 	got, err := os.ReadFile(file)
 	require.NoError(t, err)
-	require.Equal(t, "\ufeffglassraft 1\r\ncrash 1\r\n----\r\nerror: crash 1: no such node: S1 (legal: none yet)\r\n", string(got))
+	require.Equal(t, "\ufeffglassraft 1\r\ncrash 1\r\n----\r\nerror: crash 1: there is no S1; create nodes with add-nodes first\r\n", string(got))
 }
 
 func TestPlayGoesOnAfterAPartialRun(t *testing.T) {

@@ -38,6 +38,6 @@ func TestPlayPrintsTheStoryAlone(t *testing.T) {
 	for _, flag := range []string{"-why", "-read", "-rewrite", "-trace", "-words", "-lesson"} {
 		var out, errs strings.Builder
 		require.Equal(t, cli.StatusUsage, run(t.Context(), []string{"play", "-story", flag, "split-vote"}, &out, &errs))
-		require.Equal(t, "glassraft play: -story takes no other flags; -h shows the usage\n", errs.String())
+		require.Equal(t, "glassraft play: -story takes no other flags\n", errs.String())
 	}
 }

@@ -155,11 +155,11 @@ func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
 		},
 		"a wrong solution": {commands: "stabilize", challenge: challenge, failure: "don't solve the challenge"},
 		"a malformed request": {
-			commands: "propose 1 set x 1;propose 1 set x", stated: "expect S1.answer != ok", failure: `"set x" is malformed`,
+			commands: "propose 1 set x 1;propose 1 set x", stated: "expect S1.answer != ok", failure: `"set x" is invalid`,
 		},
-		"a malformed request without a response": {commands: "partition 1 | 2,3;propose 1 set x", failure: `"set x" is malformed`},
+		"a malformed request without a response": {commands: "partition 1 | 2,3;propose 1 set x", failure: `"set x" is invalid`},
 		"the store rejects every request": {
-			commands: "propose 1 count", stated: "expect S1.answer != ok", failure: `"count" is malformed`,
+			commands: "propose 1 count", stated: "expect S1.answer != ok", failure: `"count" is invalid`,
 		},
 		"your state machine rejects every request": {
 			machine: func() fsm.StateMachine { return &refuser{} }, commands: "propose 1 count",

@@ -42,12 +42,12 @@ func TestPlayExplainsNothingThatIsNotPrinted(t *testing.T) {
 		"-why and -rewrite cannot be combined: files hold outputs, not explanations": {"-why", "-rewrite", file},
 		"-why and -trace cannot be combined":                                         {"-trace", "-why", file},
 		"-words takes one lesson and no other flags":                                 {"-words", "-why", file},
-		"-lesson takes lessons, and no other flag than -no-style":                    {"-lesson", "-why", file},
+		"-lesson takes lessons, and no flag other than -no-style":                    {"-lesson", "-why", file},
 		"-language takes no other flags":                                             {"-language", "-why"},
 	} {
 		var out, errs strings.Builder
 		require.Equal(t, cli.StatusUsage, run(t.Context(), append([]string{"play"}, args...), &out, &errs))
-		require.Equal(t, "glassraft play: "+want+"; -h shows the usage\n", errs.String())
+		require.Equal(t, "glassraft play: "+want+"\n", errs.String())
 		require.Empty(t, out.String())
 	}
 }
