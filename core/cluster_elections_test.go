@@ -1,6 +1,7 @@
 package core_test
 
 import (
+	"maps"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -69,10 +70,7 @@ func TestLeaderIsElectedByAMajorityOnly(t *testing.T) {
 	w.Do(core.Campaign{Node: 1})
 	w.Settle()
 	require.Equal(t, core.Candidate, w.Node(1).State().Role)
-	votes := map[core.NodeID]bool{}
-	for id, granted := range w.Node(1).Votes() {
-		votes[id] = granted
-	}
+	votes := maps.Collect(w.Node(1).Votes())
 	require.Equal(t, map[core.NodeID]bool{1: true, 2: true}, votes)
 	delete(w.Cut, 3)
 	w.Elect(1)

@@ -13,7 +13,7 @@ import (
 func TestStatesDifferIfTheRulesForStepsTellThemApart(t *testing.T) {
 	t.Parallel()
 	for _, checksSteps := range []bool{false, true} {
-		x := &explorer{Small: Small{Config: core.Defaults(), Nodes: 2}}
+		x := &explorer{Config: core.Defaults(), Nodes: 2}
 		x.Config.CheckSteps, x.Config.Options.CheckQuorum = checksSteps, true
 		r, err := x.replay([]core.Event{core.Campaign{Node: 1}})
 		require.NoError(t, err)

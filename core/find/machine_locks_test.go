@@ -144,7 +144,7 @@ func (l *locks) LastApplied() uint64 { return l.Applied }
 
 func lockWorld(quirk string, changes ...func(*find.World)) find.World {
 	w := find.Usual()
-	w.Machine = func() fsm.StateMachine { return &locks{quirk: quirk, lockState: lockState{Held: map[string]int{}}} }
+	w.Machine = func() fsm.StateMachine { return &locks{quirk: quirk, Held: map[string]int{}} }
 	w.Requests = []string{"lock a", "lock b", "unlock a", "unlock b", "list"}
 	for _, change := range changes {
 		change(&w)

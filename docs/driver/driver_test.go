@@ -58,7 +58,7 @@ func runStorm(s *storm, seen tally) (history []porcupine.Operation) {
 	users := make([]*user, 5)
 	finished := make(chan struct{})
 	for i := range users {
-		u := &user{client: client{cluster: c, name: fmt.Sprint("user", i)}, storm: s, id: i, seen: tally{}}
+		u := &user{cluster: c, name: fmt.Sprint("user", i), storm: s, id: i, seen: tally{}}
 		users[i] = u
 		go func() { u.work(ctx); finished <- struct{}{} }()
 	}

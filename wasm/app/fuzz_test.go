@@ -21,8 +21,7 @@ import (
 
 // requireNoPanic fails the test if an error is a panic that the model has caught.
 func requireNoPanic(t *testing.T, err error) {
-	var fault *transaction.Panic
-	if errors.As(err, &fault) {
+	if fault, ok := errors.AsType[*transaction.Panic](err); ok {
 		t.Fatalf("%v\n%s", fault.Cause, fault.Stack)
 	}
 }

@@ -35,8 +35,8 @@ func contents(m *Model) map[string]string {
 	h := m.Session.History()
 	w := walker{values: map[string]string{"the run": fmt.Sprintf("%v of %d, %s", h.At(), h.Len(), m.Trace())}, seen: map[pointer]bool{}}
 	model := reflect.ValueOf(m).Elem()
-	for i := range model.NumField() { // The parts point to each other. Each is listed under its own name.
-		w.seen[pointer{model.Field(i).Addr().Type(), model.Field(i).Addr().Pointer()}] = true
+	for _, field := range model.Fields() { // The parts point to each other. Each is listed under its own name.
+		w.seen[pointer{field.Addr().Type(), field.Addr().Pointer()}] = true
 	}
 	w.walk("model", model)
 	return w.values

@@ -42,7 +42,7 @@ func TestAClassListWaitsForItsEncodingAndKeepsIt(t *testing.T) {
 		book, _ = bookWith(t, settings, class(""), solvedBy(t, "a", name)...)
 		require.Equal(t, class("5"), string(book.Filled.Content), encoding)
 	}
-	_, err := grade.Grade(grade.Input{Settings: table.Settings{Encoding: "chinese2"}})
+	_, err := grade.Grade(grade.Input{Encoding: "chinese2"})
 	require.ErrorContains(t, err, "chinese2 is not a known encoding")
 }
 

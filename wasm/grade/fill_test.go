@@ -91,7 +91,7 @@ func TestChallengesInOneColumnAreAddedUp(t *testing.T) {
 		Challenges: files("h", one, "i", two),
 		Class:      files("class.csv", "Name,HW [10]\nA B,\nC D,\nE F,\nG H,\n"),
 		Results:    files("a", resultOf(one, "A B", best), "b", resultOf(two, "A B", best), "c", resultOf(two, "C D", best), "e", resultOf(one, "E F", "campaign 2")),
-		Settings:   table.Settings{Fills: []table.Fill{{Column: "HW", Points: "4"}, {Column: "HW", Points: "6"}}},
+		Fills:      []table.Fill{{Column: "HW", Points: "4"}, {Column: "HW", Points: "6"}},
 	}
 	got, err := grade.Grade(in)
 	require.NoError(t, err)
@@ -259,8 +259,8 @@ func FuzzFill(f *testing.F) {
 	f.Add("Name,Labs,,C\n,Lab 1.2,Lab 1b\n---\nSam Roe,,,\nTotal: 1", "Lab 1b")
 	f.Add("sep=|\nName|HW\n\x83|\nSam Roe", "B")
 	f.Add(inUTF16("\ufeffName\tHW [2]\r\nSam Roe\t\"\"", binary.BigEndian), "B")
-	in := grade.Input{Challenges: files("h", homework(f)), Results: files(solvedBy(f, "a", "Sam Roe")...)}
-	in.Encoding = "shift_jis"
+	in := grade.Input{Challenges: files("h", homework(f)), Results: files(solvedBy(f, "a", "Sam Roe")...),
+		Encoding: "shift_jis"}
 	f.Fuzz(func(t *testing.T, class, column string) {
 		fill := func(class string) *table.Filled {
 			in.Class, in.Fills = files("class.csv", class), []table.Fill{{Column: column, Points: "50"}}

@@ -102,7 +102,7 @@ func TestASharedColumnWaitsForAllItsChallenges(t *testing.T) {
 		Challenges: files("h", one, "i", two),
 		Class:      files("class.csv", "Name,ID,HW\nAnn Lee,0041901,\n"),
 		Results:    files("0041901.txt", resultOf(one, "", "campaign 2"), "Ann Lee 0049999.txt", resultOf(two, "", best)),
-		Settings:   table.Settings{Fills: []table.Fill{{Column: "HW", Points: "4"}, {Column: "HW", Points: "6"}}},
+		Fills:      []table.Fill{{Column: "HW", Points: "4"}, {Column: "HW", Points: "6"}},
 	})
 	require.NoError(t, err)
 	require.Empty(t, got.Gradebook.Filled.Changes)

@@ -119,7 +119,7 @@ func TestColumnsAreNeverGuessedSilently(t *testing.T) {
 		require.Contains(t, got.Notes[0].Text, row.note, row.sheet)
 		require.Equal(t, row.asks, got.Notes[0].Asks, row.sheet)
 	}
-	_, err := grade.Grade(grade.Input{Results: files("a.csv", "Nafn,Link\nSam,"+address), Settings: table.Settings{NameColumn: "Name"}})
+	_, err := grade.Grade(grade.Input{Results: files("a.csv", "Nafn,Link\nSam,"+address), NameColumn: "Name"})
 	require.EqualError(t, err, "no sheet with results has the column “Name” (columns found: Nafn)")
 }
 

@@ -3,6 +3,7 @@ package scene_test
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -62,12 +63,7 @@ var conditions = map[string]func(*view.Frame) bool{
 
 func anyNode(holds func(view.Node) bool) func(*view.Frame) bool {
 	return func(f *view.Frame) bool {
-		for _, n := range f.Nodes {
-			if holds(n) {
-				return true
-			}
-		}
-		return false
+		return slices.ContainsFunc(f.Nodes, holds)
 	}
 }
 

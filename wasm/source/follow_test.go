@@ -260,7 +260,7 @@ func TestFollowingMovesThePageUnlessItIsLocked(t *testing.T) {
 	r := newFollowRun(playStrictly(t, followAsync+followAppended+"run until S1.match(S2) = 2\n"))
 	sent := playStrictly(t, followAsync+followAppended).At()
 	viewOf := func(id history.EventID, locked bool) panel.View {
-		return panel.View{History: r.h, View: mirror.View{Event: id, End: r.end(), Fingerprint: r.h.Fingerprint(id), Locked: locked}}
+		return panel.View{History: r.h, Event: id, End: r.end(), Fingerprint: r.h.Fingerprint(id), Locked: locked}
 	}
 	for _, locked := range []bool{false, true} {
 		var m panel.Model

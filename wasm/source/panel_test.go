@@ -50,7 +50,7 @@ func openAtDecision(t *testing.T, lesson, function string) *panelUser {
 }
 
 func (u *panelUser) viewOf(id history.EventID) panel.View {
-	return panel.View{History: u.history, View: mirror.View{Event: id, End: u.events[len(u.events)-1], Fingerprint: u.history.Fingerprint(id)}}
+	return panel.View{History: u.history, Event: id, End: u.events[len(u.events)-1], Fingerprint: u.history.Fingerprint(id)}
 }
 
 func (u *panelUser) show(v panel.View) {

@@ -171,8 +171,8 @@ func checkReferences[T any](known ...string) error {
 
 func checkReferencesOf(t reflect.Type, known []string) error {
 	var found []string
-	for i := range t.NumField() {
-		if f := t.Field(i); !isValueType(f.Type) {
+	for f := range t.Fields() {
+		if !isValueType(f.Type) {
 			found = append(found, f.Name)
 		}
 	}
@@ -186,8 +186,8 @@ func checkReferencesOf(t reflect.Type, known []string) error {
 func isValueType(t reflect.Type) bool {
 	switch t.Kind() {
 	case reflect.Struct:
-		for i := range t.NumField() {
-			if !isValueType(t.Field(i).Type) {
+		for field := range t.Fields() {
+			if !isValueType(field.Type) {
 				return false
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -60,12 +61,7 @@ func VisitChallengeScreens(t *testing.T, visit func(*app.Model)) {
 
 // AnyMessage reports whether a message in flight matches the predicate.
 func AnyMessage(f *view.Frame, holds func(view.Message) bool) bool {
-	for _, v := range f.Messages {
-		if holds(v) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(f.Messages, holds)
 }
 
 // Until steps until a condition holds.

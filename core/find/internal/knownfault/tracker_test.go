@@ -62,7 +62,7 @@ type trackedRun struct {
 func newTrackedRun(t *testing.T, config core.Config) *trackedRun {
 	c, err := core.NewCluster(config)
 	require.NoError(t, err)
-	return &trackedRun{Step: inspect.Step{Cluster: c, Checker: check.New()}}
+	return &trackedRun{Cluster: c, Checker: check.New()}
 }
 
 func (r *trackedRun) do(t *testing.T, e core.Event) {

@@ -23,10 +23,9 @@ func TestGradesLeadToResultsAndBack(t *testing.T) {
 	t.Parallel()
 	result, err := os.ReadFile("../../../grade/testdata/version1/result.txt")
 	require.NoError(t, err)
-	answer, err := json.Marshal(table.Answer{CSV: "who\n", Table: table.Table{
+	answer, err := json.Marshal(table.Answer{CSV: "who\n",
 		Offered: []table.Challenge{{Title: "Mine", Source: "r/mine.txt", Script: "text"}},
-		Rows:    []table.Row{{Who: "<b>A", Checked: true, Solved: true, Moves: 6, Script: string(result)}, {Who: "B", Note: "Damaged."}},
-	}})
+		Rows:    []table.Row{{Who: "<b>A", Checked: true, Solved: true, Moves: 6, Script: string(result)}, {Who: "B", Note: "Damaged."}}})
 	require.NoError(t, err)
 	m := pagetest.Page(t, 3)
 	text := func(key string) string { e, _ := scenetest.Find(scene.Draw(m), key); return e.Text }
@@ -292,8 +291,8 @@ func TestMatchesMadeByHandAreUnsavedUntilAFileHasThem(t *testing.T) {
 	m := pagetest.Page(t, 3)
 	answer := func(student string) {
 		pagetest.Send(t, m, app.Graded{Answer: pagetest.AsJSON(t, table.Answer{
-			Table:    table.Table{Gradebook: &table.Gradebook{}},
-			Settings: table.Settings{Assigned: []table.Assigned{{Source: "a.txt", Students: []string{student}}}},
+			Gradebook: &table.Gradebook{},
+			Settings:  table.Settings{Assigned: []table.Assigned{{Source: "a.txt", Students: []string{student}}}},
 		})})
 	}
 	pagetest.Send(t, m, app.Grading{})
