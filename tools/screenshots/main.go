@@ -52,6 +52,7 @@ var docsPictures = map[string]string{
 	"labelled":  "page.png",
 	"given":     "given.png",
 	"storage":   "storage.png",
+	"failover":  "failover.png",
 	"try":       "try.png",
 	"challenge": "challenge.png",
 	"what-if":   "whatif.png",
