@@ -38,12 +38,13 @@ func TestTheManualsExampleOfFromFindsARun(t *testing.T) {
 	require.NoError(t, err)
 	_, rest, _ := strings.Cut(string(page), "Save it as `script.txt`:\n\n```glassraft\n")
 	text, rest, _ := strings.Cut(rest, "```")
-	require.Contains(t, rest, "\nglassraft find -from script.txt \"S2.value(x) = 5\"\n")
+	const condition = "S1.log = [1 1] and S2.log = [1 2] and S2.commit = 2"
+	require.Contains(t, rest, "\nglassraft find -from script.txt \""+condition+"\"\n")
 	file := t.TempDir() + "/script.txt"
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
-	status, out, errs := found(t, "-from", file, "S2.value(x) = 5")
+	status, out, errs := found(t, "-from", file, condition)
 	require.Equal(t, cli.StatusFailed, status, errs)
-	require.Contains(t, out, "\nadd-nodes 2 ", "the page says that the result has two nodes")
+	require.Contains(t, out, "\nadd-nodes 3 voters=(1,2,3)\n", "the result must answer the page's question")
 	require.NotContains(t, out, "partition")
 }
 
