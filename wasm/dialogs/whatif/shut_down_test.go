@@ -52,9 +52,10 @@ func TestFindAnActionKnowsTheWordsOfMaintenance(t *testing.T) {
 	m := pagetest.Leading(t)
 	pagetest.Press(t, m, action.OpenPalette)
 	for query, want := range map[string][]action.ID{
-		"rolling restart": {action.ShutDown, action.WhatIf, action.OpenLesson},
-		"graceful":        {action.ShutDown, action.WhatIf},
-		"downtime":        {action.WhatIf},
+		"rolling restart":   {action.ShutDown, action.WhatIf, action.OpenLesson},
+		"graceful":          {action.ShutDown, action.WhatIf},
+		"downtime":          {action.WhatIf, action.StartClients},
+		"graceful shutdown": {action.ShutDown},
 	} {
 		pagetest.TypeQuery(t, m, query)
 		for _, id := range want {
