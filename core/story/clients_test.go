@@ -62,3 +62,15 @@ func TestAFailoverLastsFromTheCrashToTheElection(t *testing.T) {
 	require.Equal(t, []core.Time{crash, w.C.Now()}, []core.Time{f.From, f.To})
 	require.Equal(t, "S1 crashed", f.Cause.Text())
 }
+
+func TestARemovedLeaderIsListedUntilItStops(t *testing.T) {
+	w, n := ledByS1(t)
+	w.Do(core.ProposeConfChange{Node: 1, Change: core.ConfChange{Changes: "r1"}})
+	w.RunFor(500 * core.Millisecond)
+	w.Do(core.Crash{Node: 2})
+	w.Do(core.Crash{Node: 1})
+	spans := n.Story().WhileRemoved()
+	require.Len(t, spans, 1)
+	require.Equal(t, w.C.Events(), spans[0].ToEvent)
+	require.Empty(t, n.Story().WithoutMajority())
+}
