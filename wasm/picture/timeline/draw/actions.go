@@ -15,9 +15,9 @@ import (
 )
 
 const (
-	actionFontSize = 12
-	actionReach    = 10 // see labelRow.reach
-	notchItemsMax  = 12 // how many of a notch's items are searched for actions
+	actionFontSize  = 12
+	actionOffsetMax = 10 // see labelRow.offsetMax
+	notchItemsMax   = 12 // how many of a notch's items are searched for actions
 )
 
 // repairKinds are the actions whose labels give way to those of faults.
@@ -39,7 +39,7 @@ func labelActions(b *ui.Builder, m *app.Model, a stripAxis, s session.Story, hoo
 	}
 	b.AddGroup(key, now, func() {
 		b.Add(ui.RootStrip, key, "svg:g", "aria-hidden", "true") // The Story panel lists the same.
-		row := labelRow{room: interval{0, a.size.Width}, fontSize: actionFontSize, reach: actionReach}
+		row := labelRow{room: interval{0, a.size.Width}, fontSize: actionFontSize, offsetMax: actionOffsetMax}
 		for _, h := range hooks {
 			row.pin(h.extent())
 		}

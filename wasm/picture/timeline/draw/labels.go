@@ -45,9 +45,9 @@ func drift(labels []label) (sum float64) {
 
 // labelRow places labels side by side. Neighbours push each other aside, but keep their order.
 type labelRow struct {
-	room     interval
-	fontSize float64
-	reach    float64 // how far the nearer end of a label may be from its point
+	room      interval
+	fontSize  float64
+	offsetMax float64 // how far the nearer end of a label may be from its point
 
 	labels []label // ordered by x
 }
@@ -98,7 +98,7 @@ func (r *labelRow) isMisplaced(l label) bool {
 	if l.isPinned {
 		return math.Abs(l.centre()-l.x) > labelTolerance
 	}
-	return l.right() > r.room.to+labelTolerance || max(l.left-l.x, l.x-l.right()) > r.reach
+	return l.right() > r.room.to+labelTolerance || max(l.left-l.x, l.x-l.right()) > r.offsetMax
 }
 
 // spread sets the left edge of each label. Labels that would overlap form a block, which stands where they are

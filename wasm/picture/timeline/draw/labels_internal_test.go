@@ -26,7 +26,7 @@ func TestCrowdedLabelsMakeRoomForEachOther(t *testing.T) {
 		{"shortened", 110, interval{55, 155}, []string{"S1 down", "S2 up"}},
 		{"left out", 110, interval{85, 135}, []string{"S2 up"}},
 	} {
-		row := labelRow{room: c.room, fontSize: 12, reach: 16}
+		row := labelRow{room: c.room, fontSize: 12, offsetMax: 16}
 		wanted := []label{{x: c.second, text: "S2 restarted", brief: "S2 up"}, {x: 100, text: "S1 crashed", brief: "S1 down"}}
 		require.Equal(t, c.want, textsOf(row.place(wanted)), c.name)
 	}
@@ -36,7 +36,7 @@ func TestLabelsNeverOverlapAndStayNearTheirPoints(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		const tolerance = 0.6
-		row := labelRow{room: interval{20, 400}, fontSize: 12, reach: 16}
+		row := labelRow{room: interval{20, 400}, fontSize: 12, offsetMax: 16}
 		hook := float64(rapid.IntRange(20, 350).Draw(t, "hook"))
 		row.pin(interval{hook, hook + 40})
 		var wanted []label
@@ -47,7 +47,7 @@ func TestLabelsNeverOverlapAndStayNearTheirPoints(t *testing.T) {
 		for _, l := range row.place(wanted) {
 			require.GreaterOrEqual(t, l.left, free-tolerance)
 			require.LessOrEqual(t, l.right(), row.room.to+tolerance)
-			require.LessOrEqual(t, max(l.left-l.x, l.x-l.right()), row.reach)
+			require.LessOrEqual(t, max(l.left-l.x, l.x-l.right()), row.offsetMax)
 			require.True(t, l.right() <= hook+tolerance || l.left >= hook+40-tolerance, "%v covers the hook", l)
 			free = l.right()
 		}

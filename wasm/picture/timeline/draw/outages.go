@@ -12,10 +12,10 @@ import (
 )
 
 const (
-	outageFontSize = 16
-	outageReach    = 60 // see labelRow.reach
-	gapWidthMin    = 7  // a short outage in a long run is drawn this wide
-	gapNarrowMax   = 14 // the dots at its ends would close a narrower gap, so it is drawn in front of them
+	outageFontSize  = 16
+	outageOffsetMax = 60 // see labelRow.offsetMax
+	gapWidthMin     = 7  // a short outage in a long run is drawn this wide
+	gapNarrowMax    = 14 // the dots at its ends would close a narrower gap, so it is drawn in front of them
 )
 
 // outageChart draws each outage as a shaded gap in the lane, with its length above it.
@@ -95,7 +95,7 @@ func (c outageChart) drawInFront(b *ui.Builder, titleEnd float64) {
 			// Translators: a short label for a write outage in a chart.
 			labels[0].brief = say.Fill("{time} gap", availability.Duration(outages[0].Length()))
 		}
-		row := labelRow{room: interval{titleEnd + labelGap, c.axis.size.Width}, fontSize: outageFontSize, reach: outageReach}
+		row := labelRow{room: interval{titleEnd + labelGap, c.axis.size.Width}, fontSize: outageFontSize, offsetMax: outageOffsetMax}
 		for i, l := range row.place(labels) {
 			ui.WriteLine(&ties, l.x, laneTop, l.nearest(), laneTitleY+4)
 			b.Text(key, key+"."+strconv.Itoa(i), "svg:text", l.text, "class", "outage", "x", ui.Coord(l.centre()), "y", ui.Coord(laneTitleY), "data-testid", "strip.outage")
