@@ -1,12 +1,14 @@
 package draw
 
 import (
+	"cmp"
 	"math"
 	"strconv"
 	"strings"
 
 	"glassraft/core"
 	"glassraft/core/availability"
+	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/picture/stage"
@@ -34,21 +36,21 @@ func drawAnswers(b *ui.Builder, m *app.Model, a stripAxis, end core.Time) {
 		key, record := laneKey+".answers."+strconv.Itoa(i), h.Story(h.Line()[event-1]).Clients()
 		b.AddGroup(key, [2]any{a, record}, func() {
 			addLayer(b, key)
-			b.Paths(key, key+".", answerPaths(a, record, from))
+			b.Paths(key, key+".", answerPaths(h, a, record, from))
 		})
 	}
 }
 
 // answerPaths returns the marks for the requests that ended at the time from or later.
-func answerPaths(a stripAxis, record availability.Record, from core.Time) (paths ui.PathSet) {
+func answerPaths(h *history.History, a stripAxis, record availability.Record, from core.Time) (paths ui.PathSet) {
 	waits, dots := paths.ForClass("waits"), paths.ForClass("dots") // They are behind the other marks.
 	for r := range record.Distinct(a.duration(dotPitch)) {
 		if r.End < from {
 			break
 		}
-		at := a.placeOf(r)
+		at := a.placeOf(h, r)
 		if r.Attempts > 1 || r.Latency() > laneLatencyMax {
-			writeWait(waits, a, r)
+			writeWait(waits, a, r, at)
 		}
 		switch {
 		case r.Outcome != core.Answered:
@@ -64,14 +66,23 @@ func answerPaths(a stripAxis, record availability.Record, from core.Time) (paths
 	return paths
 }
 
-func (a stripAxis) placeOf(r availability.Request) stage.Pixel {
-	return stage.Pixel{X: a.x(float64(r.End)), Y: a.latencyY(r.Latency())}
+// placeOf returns the position of a request's mark. An answer that was still on its way when the leader was lost doesn't
+// end the outage, so its mark stands where the gap begins.
+func (a stripAxis) placeOf(h *history.History, r availability.Request) stage.Pixel {
+	end := r.End
+	if r.Outcome == core.Answered && !r.IsRead {
+		soon := r.End + core.Millisecond // It takes this long without a leader for a wait to count as an outage.
+		if outage := h.Story(h.Line()[r.EndEvent-1]).Clients().Ongoing(soon); outage.Length() > 0 {
+			end = outage.From
+		}
+	}
+	return stage.Pixel{X: a.x(float64(end)), Y: a.latencyY(r.Latency())}
 }
 
 // writeWait writes a line that rises from where a request was first sent to its mark, so that a late answer can't seem
 // to be due to a later event. On the lane's scale, the time that a request has waited grows along a parabola.
-func writeWait(d *strings.Builder, a stripAxis, r availability.Request) {
-	sent, at := ui.Coord(a.x(float64(r.Start))), a.placeOf(r)
+func writeWait(d *strings.Builder, a stripAxis, r availability.Request, at stage.Pixel) {
+	sent := ui.Coord(a.x(float64(r.Start)))
 	d.WriteString("M" + sent + " " + ui.Coord(a.laneBottom))
 	d.WriteString("Q" + sent + " " + ui.Coord((a.laneBottom+at.Y)/2) + " " + ui.Coord(at.X) + " " + ui.Coord(at.Y))
 }
@@ -90,24 +101,54 @@ func writeRing(d *strings.Builder, at stage.Pixel) {
 	d.WriteString("M" + ui.Coord(at.X-markRadius) + " " + ui.Coord(at.Y) + arc + ui.Coord(2*markRadius) + " 0" + arc + ui.Coord(-2*markRadius) + " 0")
 }
 
-// explainLatestRetry labels the latest slow request that was retried or given up, which serves as the key to all such marks.
-func explainLatestRetry(b *ui.Builder, a stripAxis, record availability.Record) {
-	const key = laneKey + ".retry"
-	const latencyMin = 300 * core.Millisecond // A lower label would cover the usual answers.
+// labelMarks labels the latest cross and the latest retry, to show what such marks mean.
+func labelMarks(b *ui.Builder, h *history.History, a stripAxis, record availability.Record) {
+	const key = laneKey + ".notes"
+	const retryLatencyMin = 300 * core.Millisecond // A lower label would cover the usual answers.
 	b.AddGroup(key, [2]any{a, record}, func() {
 		addLayer(b, key)
+		var failure, retry availability.Request
 		for r := range record.Distinct(core.Never) {
-			isAnswered := r.Outcome == core.Answered
-			if r.Latency() < latencyMin || isAnswered && r.Attempts == 1 {
-				continue
+			switch {
+			case r.Outcome != core.Answered:
+				failure = cmp.Or(failure, r)
+			case r.Attempts > 1 && r.Latency() >= retryLatencyMin:
+				retry = cmp.Or(retry, r)
 			}
+		}
+		var taken stage.Box
+		add := func(name string, text say.Text, box stage.Box) {
+			if box.Right <= a.size.Width && !box.Overlaps(taken) {
+				b.Text(key, key+name, "svg:text", text, "class", "note", "x", ui.Coord(box.Left), "y", ui.Coord(box.Bottom))
+				taken = box
+			}
+		}
+		if failure.Attempts > 0 {
 			// Translators: labels a request in a chart. {time} is how long it took in all.
-			text := say.Fill(ui.Either(isAnswered, say.Text("retried, {time}"), say.Text("gave up, {time}")), availability.Duration(r.Latency()))
-			at := a.placeOf(r)
-			if left := at.X + 7; left+stage.TextWidth(say.Shown(text), laneFontSize) <= a.size.Width {
-				b.Text(key, key+".label", "svg:text", text, "class", "note", "x", ui.Coord(left), "y", ui.Coord(max(at.Y+4, laneTop+7)))
-			}
-			return
+			text := say.Fill("gave up, {time}", availability.Duration(failure.Latency()))
+			add(".failure", text, a.noteUnder(a.placeOf(h, failure), text))
+		}
+		if retry.Attempts > 0 {
+			// Translators: labels a request in a chart. {time} is how long it took in all.
+			text := say.Fill("retried, {time}", availability.Duration(retry.Latency()))
+			add(".retry", text, noteBeside(a.placeOf(h, retry), text))
 		}
 	})
+}
+
+// noteBeside returns the box for a label on the right of a mark. Its bottom is the baseline.
+func noteBeside(mark stage.Pixel, text say.Text) stage.Box {
+	left, baseline := mark.X+7, max(mark.Y+4, laneTop+7)
+	return stage.Box{Left: left, Top: baseline - laneFontSize, Right: left + stage.TextWidth(say.Shown(text), laneFontSize), Bottom: baseline}
+}
+
+// noteUnder is like noteBeside, but the label ends under the mark, which leaves room for later marks. If there is no room,
+// it stands above.
+func (a stripAxis) noteUnder(mark stage.Pixel, text say.Text) stage.Box {
+	width, baseline := stage.TextWidth(say.Shown(text), laneFontSize), mark.Y+markRadius+laneFontSize+1
+	if baseline > a.laneBottom {
+		baseline = mark.Y - 2*markRadius
+	}
+	left := max(mark.X+markRadius-width, a.toScale().from)
+	return stage.Box{Left: left, Top: baseline - laneFontSize, Right: left + width, Bottom: baseline}
 }

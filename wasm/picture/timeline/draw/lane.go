@@ -38,6 +38,14 @@ func (a stripAxis) latencyY(latency core.Time) float64 {
 	return a.laneBottom - share*(a.laneBottom-laneTop)
 }
 
+// fineScale lists the latencies that a large lane labels. A healthy cluster's answers lie between the last two.
+var fineScale = [...]core.Time{second / 2, second / 4, second / 10, second / 40}
+
+func (a stripAxis) hasRoomForFineScale() bool {
+	const pitchMin = laneFontSize - 1
+	return a.size.Width >= laneWideMin && a.latencyY(fineScale[3])-a.latencyY(fineScale[2]) >= pitchMin
+}
+
 // duration returns the time that a width stands for.
 func (a stripAxis) duration(width float64) core.Time {
 	return max(core.Time(width*a.Span/a.toScale().width()), 1)
@@ -60,7 +68,7 @@ func drawLane(b *ui.Builder, m *app.Model, a stripAxis, record availability.Reco
 	if m.Session.IsRunning() { // Frequent updates would make the Orca screen reader drop announcements.
 		total.Answers = 0
 	}
-	stamp := [7]any{a, title, total.Answers, total.Slowest, total.Outages, total.Longest, ongoing.Length() > 0}
+	stamp := [8]any{a, title, total.Answers, total.Writes > 0, total.Slowest, total.Outages, total.Longest, ongoing.Length() > 0}
 	b.AddGroup(laneKey, stamp, func() {
 		b.Add(ui.RootStrip, laneKey, "svg:g", "class", "clients", "role", "img", "data-testid", laneKey,
 			"aria-label", describeLane(total, ongoing))
@@ -86,7 +94,13 @@ func drawScales(b *ui.Builder, a stripAxis, hasClients bool) {
 			b.Text(key, key+"."+latency.String(), "svg:text", text, "x", ui.Coord(r.from-4), "y", ui.Coord(y+5), "text-anchor", "end")
 		}
 		addRule(laneLatencyMax, say.Fill("≥ {time}", wholeSeconds(laneLatencyMax)))
-		addRule(second/10, say.Fill("{seconds}.{tenths} s", 0, 1))
+		if a.hasRoomForFineScale() {
+			for _, latency := range fineScale {
+				addRule(latency, availability.Duration(latency))
+			}
+		} else {
+			addRule(second/10, say.Fill("{seconds}.{tenths} s", 0, 1))
+		}
 		ui.WriteLine(&ground, r.from, a.laneBottom, r.to, a.laneBottom)
 		step := timeScaleStep(a)
 		for at := core.Time(math.Ceil(a.Start/float64(step))) * step; hasClients && float64(at) <= a.Start+a.Span; at += step {
@@ -128,6 +142,8 @@ func describeLane(total availability.Summary, ongoing availability.Outage) say.T
 	switch {
 	case ongoing.Length() > 0:
 		sentences = append(sentences, say.Text("At the end of the chart, no write is being answered."))
+	case total.Writes == 0:
+		sentences = append(sentences, say.Text("No write has been answered yet."))
 	case total.Outages == 0:
 		sentences = append(sentences, say.Text("There was no outage."))
 	}

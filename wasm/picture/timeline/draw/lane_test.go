@@ -200,3 +200,53 @@ func TestTheLaneFitsBeforeTheStripHasGrown(t *testing.T) {
 		require.Positive(t, scenetest.Number(t, scenetest.Attr(bar, "height")))
 	}
 }
+
+func TestARemovedLeadersBarIsHollow(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "propose-conf-change 1 r1", "run for 2s")
+	require.Len(t, scenetest.WithAttr(scene.Draw(m), "class", "hollow"), 1)
+	require.Contains(t, scenetest.Words(m, "strip.leader"), "S1 was removed, and refuses writes")
+	require.NotContains(t, scenetest.Words(m, "strip.leader"), "majority")
+}
+
+func TestNoDotLiesInsideAGap(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "add-clients 10 reads=0% think-us=50000", "run for 200ms", "propose-conf-change 1 r1", "run for 500ms")
+	record := m.Session.Story().Clients()
+	outage := record.Ongoing(m.Session.Frame.Now)
+	isStraggler := func(r availability.Request) bool {
+		return r.Outcome == core.Answered && r.End > outage.From+5*core.Millisecond
+	}
+	require.True(t, slices.ContainsFunc(slices.Collect(record.Requests()), isStraggler))
+	for _, dot := range marks(t, m, "dots") {
+		require.LessOrEqual(t, dot.X, xOf(m, outage.From)+0.1)
+	}
+}
+
+func TestCrossesHaveALabelBesideLaterRetries(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "power-cut", "run for 3750ms", "restart 1", "restart 2", "restart 3", "run for 1s")
+	require.NotEmpty(t, marks(t, m, "failures"))
+	require.Contains(t, scenetest.Words(m, "strip.clients"), "gave up, ")
+	require.Contains(t, scenetest.Words(m, "strip.clients"), "retried, ")
+}
+
+func TestTheLaneDeniesAnOutageOnlyAfterAnAnsweredWrite(t *testing.T) {
+	t.Parallel()
+	description := func(m *app.Model) string {
+		lane, _ := scenetest.RequireTestID(t, m, "strip.clients")
+		return scenetest.Attr(lane, "aria-label")
+	}
+	require.Contains(t, description(loaded(t)), "There was no outage.")
+	unserved := description(pagetest.Scripted(t, threeLed+"crash 2\ncrash 3\n"+startClients))
+	require.NotContains(t, unserved, "no outage")
+	require.Contains(t, unserved, "No write has been answered yet.")
+}
+
+func TestATallLaneHasAFinerScale(t *testing.T) {
+	t.Parallel()
+	m := loaded(t)
+	require.Contains(t, scenetest.Words(m, "strip.clients.scales"), "≥ 1 s | 0.1 s | 0 s")
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootStrip, Size: stage.Size{Width: stripWidth, Height: 171}}))
+	require.Contains(t, scenetest.Words(m, "strip.clients.scales"), "≥ 1 s | 500 ms | 250 ms | 100 ms | 25 ms | 0 s")
+}

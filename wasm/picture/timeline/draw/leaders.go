@@ -65,13 +65,28 @@ type leaderID struct {
 	term core.Term
 }
 
-// hollowsByLeader returns the ranges in which each leader had no majority, from left to right.
-func hollowsByLeader(a stripAxis, s story.Story, end float64) map[leaderID][]interval {
-	hollows := map[leaderID][]interval{}
-	for _, span := range s.WithoutMajority() {
+// hollow is a range in which a leader couldn't commit any write.
+type hollow struct {
+	interval
+	text, brief say.Text
+}
+
+// hollowsByLeader returns the hollows of each leader, from left to right.
+func hollowsByLeader(a stripAxis, s story.Story, end float64) map[leaderID][]hollow {
+	hollows := map[leaderID][]hollow{}
+	add := func(span story.Span, text, brief say.Text) {
 		if id, r := (leaderID{span.Node, span.Term}), a.extent(&span, end); r.width() >= hollowWidthMin {
-			hollows[id] = append(hollows[id], r)
+			hollows[id] = append(hollows[id], hollow{r, text, brief})
 		}
+	}
+	for _, span := range s.WithoutMajority() {
+		add(span, say.Fill("{node} has no majority", span.Node), say.Text("no majority"))
+	}
+	for _, span := range s.WhileRemoved() {
+		add(span, say.Fill("{node} was removed, and refuses writes", span.Node), say.Fill("{node} was removed", span.Node))
+	}
+	for _, own := range hollows {
+		slices.SortFunc(own, func(h, k hollow) int { return cmp.Compare(h.from, k.from) })
 	}
 	return hollows
 }
@@ -83,17 +98,17 @@ type bar struct {
 }
 
 // draw draws the bar over the range r. Its label is in the widest part that isn't hollow.
-func (p bar) draw(b *ui.Builder, leader *story.Span, r interval, hollows []interval) {
+func (p bar) draw(b *ui.Builder, leader *story.Span, r interval, hollows []hollow) {
 	node, title := leader.Node.String(), say.Fill("{node} leads term {term}", leader.Node, leader.Term)
 	b.Add("strip.spans", p.key, "svg:g", "class", ui.TermClass(leader.Term), "data-testid", "strip.leader")
 	b.Text(p.key, p.key+".title", "svg:title", title)
 	p.addBox(b, p.key+".bar", r, "bar")
 	solid := []interval{r}
 	for i, hollow := range hollows {
-		key, text := p.key+".hollow."+strconv.Itoa(i), say.Fill("{node} has no majority", leader.Node)
-		p.addBox(b, key, hollow, "hollow")
-		b.Text(key, key+".title", "svg:title", text)
-		p.addLabel(b, key+".label", hollow, text, say.Text("no majority"))
+		key := p.key + ".hollow." + strconv.Itoa(i)
+		p.addBox(b, key, hollow.interval, "hollow")
+		b.Text(key, key+".title", "svg:title", hollow.text)
+		p.addLabel(b, key+".label", hollow.interval, hollow.text, hollow.brief)
 		solid[i].to = hollow.from
 		solid = append(solid, interval{hollow.to, r.to})
 	}
