@@ -86,7 +86,7 @@ func TestARunThatIsTooLargeOpensInPartAndStaysWhole(t *testing.T) {
 	require.Equal(t, value, b.Runs["old"])
 }
 
-func TestShareOffersAFileIfTheLinkWouldNotOpen(t *testing.T) {
+func TestShareOffersAScriptAndAFileIfTheRunsLinkWouldNotOpen(t *testing.T) {
 	t.Parallel()
 	x := pagetest.NewBrowser().Open(t, "", "", pagetest.WithoutMotion)
 	require.NoError(t, x.Load("glassraft 1\nadd-nodes 1 voters=(1)\n"+strings.Repeat("tick 1 count=110000\n", 2)))
@@ -99,7 +99,9 @@ func TestShareOffersAFileIfTheLinkWouldNotOpen(t *testing.T) {
 	_, err := link.Wrap(script.SaveShort(h))
 	require.NoError(t, err, "the link would be short enough")
 	x.Act(action.Share)
-	require.Empty(t, x.Dialogs.Current.Values[share.ValueLink])
+	require.True(t, x.Share.LinksToScript())
+	_, fragment, _ := strings.Cut(x.Dialogs.Current.Values[share.ValueLink], "#")
+	require.Equal(t, x.TraceHash(), pagetest.NewBrowser().Open(t, "", fragment, pagetest.WithoutMotion).TraceHash())
 	x.Act(action.SaveRun)
 	_, err = script.Load(x.Files[0].Bytes, nil)
 	require.NoError(t, err)
