@@ -49,7 +49,7 @@ func TestAWriteThatTookEffectTwiceIsReportedAsThat(t *testing.T) {
 		},
 		"a stale read after a duplicate that was overwritten": {
 			twice("set x 1", "propose 1 set x 2\nstabilize\n") + depose + "propose 2 set x 3\nstabilize\n" + read,
-			`The read of x at S1 returned 1, but "set x 2" had been acknowledged before it was sent: it could only return 3.`,
+			`The read of x at S1 returned 1, but "set x 3" had been acknowledged before it was sent: it could only return 3.`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
