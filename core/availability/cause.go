@@ -60,7 +60,7 @@ func (c Cause) kindText() say.Text {
 	case Crashed:
 		return say.Fill("{node} crashed", c.Leader)
 	case PowerCut:
-		return "the power was cut"
+		return "the power failed"
 	case Panicked:
 		return say.Fill("{node} panicked", c.Leader)
 	case Stopped:
@@ -70,7 +70,7 @@ func (c Cause) kindText() say.Text {
 	case HandedOver:
 		return say.Fill("{leader} was handing over to {successor}", c.Leader, c.Other)
 	case HandoverFailed:
-		return say.Fill("{leader} tried in vain to hand over to {successor}", c.Leader, c.Other)
+		return say.Fill("{leader} failed to hand over to {successor}", c.Leader, c.Other)
 	case Frozen:
 		return say.Fill("{node} was frozen", c.Leader)
 	case Removed:
@@ -98,7 +98,7 @@ func (c Cause) kindText() say.Text {
 	case MessagesLost:
 		return say.Fill("messages between {leader} and its followers were lost", c.Leader)
 	case ClientsElsewhere:
-		return say.Fill("the clients were waiting for nodes that were out of touch with {leader}", c.Leader)
+		return say.Fill("the clients had sent their writes to nodes that {leader} couldn’t reach", c.Leader)
 	}
 	return "there was a working leader, but no write got through"
 }

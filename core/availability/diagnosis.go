@@ -22,10 +22,10 @@ type leadership struct {
 	works  bool
 	leader core.NodeID // the latest working leader
 	term   core.Term   // its term
-	away   nodeset.Set // the nodes that have had a higher term while they couldn't tell it
+	away   nodeset.Set // the nodes that were down, or cut off with a higher term, and haven't rejoined since
 
 	lostAt core.Time
-	loss   Cause // why it doesn't work; LackedMajority is about the present
+	loss   Cause // why the leader stopped working; only LackedMajority is kept up to date after that
 
 	failover *Failover // the latest that has ended
 }
