@@ -12,13 +12,18 @@ import (
 // HasWorkingLeader reports whether any leader can get a write committed.
 func HasWorkingLeader(c *core.Cluster) bool { return workingLeader(c) != nil }
 
-// workingLeader returns the newest leader that can get a write committed, or nil. It must run, and a majority of its
-// voters must be able to answer it. raft also drops proposals while a leader hands over, and once it has been removed.
+// workingLeader returns the newest leader that can get a write committed, or nil. raft drops proposals during a handover.
 func workingLeader(c *core.Cluster) *core.Node {
 	return c.Leader(func(n *core.Node) bool {
 		_, handsOver := n.Transferee()
-		return !n.Frozen() && !handsOver && membership.IsMember(n.Membership(), n.ID()) && ReachesMajority(c, n)
+		return !handsOver && LeadsMajority(c, n)
 	})
+}
+
+// LeadsMajority reports whether a node is a running leader that hasn't been removed, and that a majority of its voters
+// can answer. Such a leader works, except while it hands over.
+func LeadsMajority(c *core.Cluster, n *core.Node) bool {
+	return n.IsLeader() && !n.Frozen() && membership.IsMember(n.Membership(), n.ID()) && ReachesMajority(c, n)
 }
 
 // ReachesMajority reports whether a majority of its voters can answer a node that is up.

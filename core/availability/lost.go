@@ -22,6 +22,18 @@ type survivors struct {
 	last     *write
 	highest  *write // the one whose answered entry has the highest index
 	machines machines
+
+	lost []*write // the writes that some later leader has lacked; shared by copies, so never changed in place
+	loss Loss
+}
+
+// Loss says which leaders have lacked answered writes. The zero value means that none has.
+type Loss struct {
+	Leader core.NodeID // the latest leader that was the first to lack some write
+	Lacked int         // how many answered writes that leader lacked
+	// Missing is how many the latest leader lacks. It can be less than Lacked, because a leader may be replaced before
+	// it has overwritten the other logs.
+	Missing int
 }
 
 // observe returns the number of writes that an event shows to be lost.
@@ -47,7 +59,29 @@ func (s *survivors) observe(c *core.Cluster, effects core.Effects, l *ledger.Led
 			lost += s.check(c, n)
 		}
 	}
+	if s.lost != nil && (checksAll || lost > 0) {
+		if newest := c.Leader(nil); newest != nil {
+			s.loss.Missing = s.countLacking(newest)
+		}
+	}
 	return lost
+}
+
+// lose takes note of writes that a leader is the first to lack.
+func (s *survivors) lose(leader *core.Node, writes ...*write) {
+	s.lost = slices.Concat(s.lost, writes)
+	s.loss.Leader, s.loss.Lacked = leader.ID(), s.countLacking(leader)
+}
+
+// countLacking returns how many of the lost writes a leader lacks.
+func (s *survivors) countLacking(leader *core.Node) (count int) {
+	holdings := s.holdingsOf(leader)
+	for _, w := range s.lost {
+		if !holdings.has(w) {
+			count++
+		}
+	}
+	return count
 }
 
 // add takes note of an answered request. It returns 1 for a write that is lost already, and otherwise 0.
@@ -61,6 +95,7 @@ func (s *survivors) add(c *core.Cluster, l *ledger.Ledger, a ledger.Attempt) (lo
 	}
 	for _, n := range c.Nodes() {
 		if n.IsLeader() && !s.holdingsOf(n).has(&w) && !isSuperseded(c, n) {
+			s.lose(n, new(w))
 			return 1
 		}
 	}
@@ -83,21 +118,22 @@ func (s *survivors) check(c *core.Cluster, leader *core.Node) (lost int) {
 	if s.last == nil || c.IsSound() && holdings.hasEntry(s.highest.entries[0], s.highest.text) {
 		return 0
 	}
-	var kept []*write
+	var kept, lacked []*write
 	for w := s.last; w != nil; w = w.rest {
 		if holdings.has(w) {
 			kept = append(kept, w)
 		} else {
-			lost++
+			lacked = append(lacked, w)
 		}
 	}
-	if lost > 0 {
+	if lacked != nil {
+		s.lose(leader, lacked...)
 		s.last, s.highest = nil, nil
 		for _, w := range slices.Backward(kept) {
 			s.keep(*w)
 		}
 	}
-	return lost
+	return len(lacked)
 }
 
 // holdings is a leader's log and snapshot.
@@ -123,7 +159,8 @@ func (h *holdings) hasEntry(e ledger.Entry, text string) bool {
 	if own := h.applied.at(e.Index); own != nil {
 		return core.Term(own.GetTerm()) == e.Term && string(own.GetData()) == text
 	}
-	// By Log Matching, the snapshot is of the log of its term's leader. If that term is later, the leader was checked.
+	// The snapshot's entries are unknown, so go by the term of its last entry. By Log Matching, the snapshot is a prefix of
+	// the log of that term's leader. That leader either created e, or was elected later and was checked for e then.
 	return e.Applied && e.Term <= purged.Term
 }
 

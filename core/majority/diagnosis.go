@@ -17,9 +17,9 @@ type Diagnosis struct {
 	ReachesEnough bool // it can campaign, and would win if all peers that can answer voted for it
 	CanWin        bool // it can campaign, and the votes of Supporters would elect it
 
-	Supporters nodeset.Set // if it can campaign: the peers that can answer it, and would accept its log
-	Refusing   nodeset.Set // if it can campaign, but neither win nor lead: the peers that can answer, but have newer logs
-	Muted      nodeset.Set // the peers in MovedOn whose responses couldn't get back anyway
+	Supporters     nodeset.Set // if it can campaign: the peers that can answer it, and would accept its log
+	Refusing       nodeset.Set // if it can campaign, but neither win nor lead: the peers that can answer, but have newer logs
+	MovedOnUnheard nodeset.Set // the peers in MovedOn whose responses couldn't get back anyway
 }
 
 // Diagnose returns the diagnosis of every node, in the order of their ids.
@@ -39,9 +39,9 @@ func Of(c *core.Cluster, n *core.Node) Diagnosis {
 	d.CanCampaign = sends && d.Voters.All().Has(d.Node)
 	for _, peer := range c.Nodes() {
 		if d.MovedOn.Has(peer.ID()) && ledger.IsBlocked(c, peer.ID(), d.Node) {
-			d.Muted = d.Muted.With(peer.ID())
+			d.MovedOnUnheard = d.MovedOnUnheard.With(peer.ID())
 		}
-		if d.CanCampaign && d.Able.Has(peer.ID()) && !RefusesLog(peer, n) {
+		if d.CanCampaign && d.Able.Has(peer.ID()) && !refusesLog(peer, n) {
 			d.Supporters = d.Supporters.With(peer.ID())
 		}
 	}
@@ -52,6 +52,10 @@ func Of(c *core.Cluster, n *core.Node) Diagnosis {
 	}
 	return d
 }
+
+// Responsive returns the nodes that can answer a message of n that needs no disk write, such as a heartbeat. Unlike
+// Diagnosis.Able, it includes those that are still running although their disks hang.
+func Responsive(c *core.Cluster, n *core.Node) nodeset.Set { return ledger.ReachOf(c, n, false).Able }
 
 // Elects reports whether a candidate would win with the votes of the given nodes. It always needs at least one vote.
 func Elects(candidate *core.Node, votes nodeset.Set) bool {
@@ -71,9 +75,9 @@ func VotesNeeded(candidate *core.Node, voters int) int {
 	return membership.Majority(voters)
 }
 
-// RefusesLog reports whether a voter would refuse its vote because of a candidate's log. Both must be up.
-func RefusesLog(voter, candidate *core.Node) bool {
-	own, offered, without := lastID(voter), lastID(candidate), voter.Options().Without
+// refusesLog reports whether a voter would refuse its vote because of a candidate's log. Both must be up.
+func refusesLog(voter, candidate *core.Node) bool {
+	own, offered, without := LastID(voter), LastID(candidate), voter.Options().Without
 	switch {
 	case without.Has(core.RuleVoteLogCheck):
 		return false
@@ -83,8 +87,9 @@ func RefusesLog(voter, candidate *core.Node) bool {
 	return own.Term > offered.Term
 }
 
-// lastID returns the end of the log that raft uses, which includes entries and a snapshot that are not on disk yet.
-func lastID(n *core.Node) core.LogID {
+// LastID returns the end of the log that counts in an election, including entries and a snapshot that are not on disk
+// yet. The node must be up.
+func LastID(n *core.Node) core.LogID {
 	raft := n.Internals()
 	index := raft.LastIndex()
 	return core.LogID{Term: core.Term(raft.Term(index)), Index: core.Index(index)}

@@ -94,8 +94,8 @@ func TestReasons(t *testing.T) {
 		}
 		d := majority.Diagnose(w.C)[0]
 		require.Equal(t, row.reasons, say.List(d.Reasons(coretest.IDs(3))))
-		require.Equal(t, row.losses, say.List(d.ReasonsWithLosses(coretest.IDs(3))))
-		require.Equal(t, []say.Text{"S4 hasn’t been started"}, d.ReasonsWithLosses([]core.NodeID{4}))
+		require.Equal(t, row.losses, say.List(d.PastReasons(coretest.IDs(3))))
+		require.Equal(t, []say.Text{"S4 hasn’t been started"}, d.PastReasons([]core.NodeID{4}))
 	}
 }
 

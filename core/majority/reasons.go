@@ -12,7 +12,7 @@ import (
 func (d Diagnosis) Reasons(peers []core.NodeID) []say.Text {
 	among := nodeset.Of(peers...)
 	// A later term is temporary, so if the link back is blocked too, name that instead.
-	unreached, unheard := among&d.Unreached, among&(d.Unheard|d.Muted)
+	unreached, unheard := among&d.Unreached, among&(d.Unheard|d.MovedOnUnheard)
 	clauses := d.nodeReasons(among &^ unheard)
 	switch {
 	case unreached.Len() > 1 && unreached == d.Existing().Without(d.Node):
@@ -30,9 +30,9 @@ func (d Diagnosis) Reasons(peers []core.NodeID) []say.Text {
 	return clauses
 }
 
-// ReasonsWithLosses is like Reasons for an account of the past, and needs only d.Reach. It says that the blocked links
-// have lost messages, so the caller must check that they have.
-func (d Diagnosis) ReasonsWithLosses(peers []core.NodeID) []say.Text {
+// PastReasons is like Reasons, but says of a blocked link that it has lost messages. The caller must check that it has.
+// Of the diagnosis, only d.Reach has to be set.
+func (d Diagnosis) PastReasons(peers []core.NodeID) []say.Text {
 	among := nodeset.Of(peers...)
 	clauses := d.nodeReasons(among)
 	if unreached := among & d.Unreached; unreached != 0 {
@@ -61,6 +61,9 @@ func (d Diagnosis) nodeReasons(peers nodeset.Set) (clauses []say.Text) {
 
 // namesMax is the largest number of nodes that a clause lists by name. For more nodes, it gives their count.
 const namesMax = 5
+
+// Names returns a list such as "S1 and S2", or a count such as "6 nodes" if the list would be long.
+func Names(nodes []core.NodeID) say.Text { return names(nodeset.Of(nodes...), say.List) }
 
 func names(nodes nodeset.Set, list func([]string) string) say.Text {
 	if nodes.Len() > namesMax {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/check"
+	"glassraft/core/majority"
 	"glassraft/core/script"
 )
 
@@ -138,5 +138,5 @@ func (s *scenario) isLeftBehind(n *core.Node) bool {
 	if leader == nil || leader == n || !n.Up() {
 		return false
 	}
-	return n.IsLeader() || check.ReachOf(s.cluster, leader, true)[n.ID()] != check.PeerAnswers
+	return n.IsLeader() || !majority.Of(s.cluster, leader).Able.Has(n.ID())
 }

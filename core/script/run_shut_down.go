@@ -6,8 +6,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/availability"
-	"glassraft/core/check"
 	"glassraft/core/internal/membership"
+	"glassraft/core/majority"
 )
 
 // ShutDown stops a node gracefully. A leader first hands over, and waits until it knows its successor or has given up.
@@ -42,9 +42,9 @@ func successorOf(c *core.Cluster, leader *core.Node) (successor core.NodeID) {
 	if c.Leader(nil) != leader || !availability.HasWorkingLeader(c) {
 		return 0
 	}
-	reach, longest := check.ReachOf(c, leader, true), uint64(0)
+	reachable, longest := majority.Of(c, leader).Able, uint64(0)
 	for peer, progress := range leader.Progress() {
-		if peer != leader.ID() && !progress.IsLearner && reach[peer] == check.PeerAnswers && progress.Match > longest {
+		if peer != leader.ID() && !progress.IsLearner && reachable.Has(peer) && progress.Match > longest {
 			successor, longest = peer, progress.Match
 		}
 	}
@@ -62,7 +62,7 @@ func (r *Runner) shutDown(a ShutDown) error {
 func (r *Runner) rollingRestart(a rollingRestart) error {
 	leader := r.cluster().Leader(nil)
 	if leader == nil {
-		return errors.New("no node leads")
+		return errors.New(`a rolling restart needs a leader; put "run until leader != none" before it`)
 	}
 	var order []core.NodeID
 	for _, n := range r.cluster().Nodes() {

@@ -83,9 +83,9 @@ func TestARollingRestartSkipsNodesThatAreDownOrOutside(t *testing.T) {
 func TestShuttingDownRefusesWhatItCannotDo(t *testing.T) {
 	t.Parallel()
 	for commands, want := range map[string]string{
-		"shut-down 4":                    "no such node",
+		"shut-down 4":                    "there is no S4",
 		"crash 2\nshut-down 2":           "down",
-		"crash 1\nrolling-restart 100ms": "no node leads",
+		"crash 1\nrolling-restart 100ms": "a rolling restart needs a leader",
 	} {
 		_, err := afterElection(t, "seed=1", 3, commands)
 		require.ErrorContains(t, err, want, commands)

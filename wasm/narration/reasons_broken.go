@@ -22,9 +22,9 @@ var violationTexts = map[check.Property]say.Text{
 
 func (a *act) isViolation() bool { return a.Item != nil && a.Item.Last.Kind == story.KindViolation }
 
-// panicReason explains the panics that a faulty disk or driver causes in etcd/raft. It has to parse the indexes out of
+// PanicReason explains the panics that a faulty disk or driver causes in etcd/raft. It has to parse the indexes out of
 // the panic message, because they are reported nowhere else.
-func panicReason(message string) *Phrase {
+func PanicReason(message string) *Phrase {
 	matches := func(format string, values ...any) bool {
 		_, err := fmt.Sscanf(message, format, values...)
 		return err == nil

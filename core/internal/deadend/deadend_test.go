@@ -10,6 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/deadend"
 	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/past"
 	"glassraft/core/script"
 )
 
@@ -83,4 +84,36 @@ func TestARefusalIsNotToBlameIfADiskHangs(t *testing.T) {
 		c := clusterAfter(t, "promoted-learner-has-longest-log", "disk "+hanging+" hang")
 		require.Zero(t, deadend.InElection(c).Others, hanging)
 	}
+}
+
+func TestASnapshotThatIsNotSavedYetCountsForTheLongestLog(t *testing.T) {
+	t.Parallel()
+	file, err := script.Parse(`glassraft 1
+add-nodes 5 voters=(1,2,3,4,5) async-storage-writes=true prevote=true
+campaign 1
+stabilize
+crash 3
+propose 1 x=1
+stabilize
+crash 2
+propose 1 x=2
+stabilize
+snapshot 1
+compact 1
+restart 3
+run until S3.commit = S1.commit
+crash 1
+crash 4
+crash 5
+restart 2
+`)
+	require.NoError(t, err)
+	runner, err := script.NewRunner(file)
+	require.NoError(t, err)
+	for o, more := runner.Step(); more; o, more = runner.Step() {
+		require.NoError(t, o.Err)
+	}
+	c := runner.History().Cluster()
+	require.Less(t, past.LastID(c.Nodes()[2]).Index, past.LastID(c.Nodes()[1]).Index, "the snapshot isn't saved")
+	require.Equal(t, core.NodeID(3), deadend.LongestLog(c).ID())
 }

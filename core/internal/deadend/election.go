@@ -6,7 +6,6 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
-	"glassraft/core/internal/past"
 	"glassraft/core/majority"
 )
 
@@ -117,7 +116,7 @@ func greatest(c *core.Cluster, nodes nodeset.Set, compare func(a, b *core.Node) 
 }
 
 func compareLogs(a, b *core.Node) int {
-	x, y := past.LastID(a), past.LastID(b)
+	x, y := majority.LastID(a), majority.LastID(b)
 	return cmp.Or(cmp.Compare(x.Term, y.Term), cmp.Compare(x.Index, y.Index), compareApplied(a, b))
 }
 

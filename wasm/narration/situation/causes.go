@@ -25,7 +25,7 @@ func (f *facts) shortfall(n *view.Node, m view.Membership) say.Text {
 		return ""
 	case len(voters(m)) == 1:
 		return say.Fill("{voter} is the only voter, and {causes}.", m.Voters[0], causes)
-	case !leads(n) && d.CanWin: // It lacks core.RuleMajorityVote.
+	case !leads(n) && d.CanWin: // With core.RuleMajorityVote switched off, it could be elected, but it couldn't commit.
 		return say.Fill("A commit needs {majority}, but {causes}.", f.majority(m), causes)
 	case isLeader, !slices.Equal(voters(m), voters(f.members)): // The node may not know the latest configuration.
 		return say.Fill("{node} needs {majority}, but {causes}.", n.ID, f.neededBy(n, m), causes)
@@ -43,7 +43,7 @@ func (f *facts) causes(n *view.Node, peers []core.NodeID) []say.Text {
 	clauses := f.diagnosis(n.ID).Reasons(filter(peers, f.canReturn))
 	add := func(nodes []core.NodeID, one, many say.Text) {
 		if len(nodes) > 0 {
-			clauses = append(clauses, say.Count(len(nodes), one, many, names(nodes)))
+			clauses = append(clauses, say.Count(len(nodes), one, many, majority.Names(nodes)))
 		}
 	}
 	gone := filter(peers, f.isGone)

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/availability"
 	"glassraft/core/check"
 	"glassraft/core/say"
-	"glassraft/core/view"
 	"glassraft/wasm/narration/stop"
 )
 
@@ -20,13 +20,11 @@ type clientTally struct {
 	timeout           span    // the range of the timeouts of the clients that gave up
 }
 
-func isBusy(c view.Client) bool { return !c.Done }
-
 // tallyClients returns the tally of the simulated clients, or the zero value if it shouldn't be shown. That is the case
 // while a client is busy, and if the newest request is the user's. If no client gave up, it is also the case after any
 // later action.
 func (f *facts) tallyClients() (t clientTally) {
-	if len(f.Frame.Clients) == 0 || slices.ContainsFunc(f.Frame.Clients, isBusy) {
+	if len(f.Frame.Clients) == 0 || f.Frame.BusyClients() > 0 {
 		return t
 	}
 	added := f.History.At()
@@ -38,15 +36,12 @@ func (f *facts) tallyClients() (t clientTally) {
 	if len(requests) == 0 || requests[0].Client == 0 {
 		return t
 	}
-	options := f.clientOptions()
-	t.timeout.least = core.Never
+	since := f.History.Story(f.History.At()).Clients().Since(f.History.Depth(added))
+	t.requests, t.givenUp, t.timeout.least = since.Answers+since.Failures, since.Failures, core.Never
 	for _, o := range requests {
-		if isCounted(o) {
-			t.requests++
-			if o.Outcome != core.Answered {
-				timeout := options[o.Client-1].Timeout
-				t.givenUp, t.timeout = t.givenUp+1, span{min(t.timeout.least, timeout), max(t.timeout.most, timeout)}
-			}
+		if isCounted(o) && o.Outcome != core.Answered {
+			timeout := f.History.Cluster().Clients()[o.Client-1].Options().Timeout
+			t.timeout = span{min(t.timeout.least, timeout), max(t.timeout.most, timeout)}
 		}
 	}
 	hasActedSince := f.History.Depth(stop.SinceLatestAction(f.History).Action) > requests[0].Event
@@ -55,17 +50,6 @@ func (f *facts) tallyClients() (t clientTally) {
 	}
 	t.writes = slices.DeleteFunc(slices.Clone(f.Writes), func(w Write) bool { return !isCounted(w.Operation) })
 	return t
-}
-
-// clientOptions returns the options of all clients, in the order of their IDs.
-func (f *facts) clientOptions() (options []core.ClientOptions) {
-	for _, id := range f.History.Line()[:f.Frame.Event] {
-		if f.History.Mark(id).Kind == core.KindAddClients {
-			added := f.History.Event(id).(core.AddClients)
-			options = append(options, slices.Repeat([]core.ClientOptions{added.Options}, added.Count)...)
-		}
-	}
-	return options
 }
 
 // describeClients says how the clients fared. A write through a follower takes an extra round trip, so those are counted separately.
@@ -94,7 +78,7 @@ func (f *facts) describeClients() say.Text {
 
 func medianAndLongest(writes []Write) (median, longest say.Text) {
 	times, n := sortedTimes(writes), len(writes)
-	return Duration((times[(n-1)/2] + times[n/2]) / 2), Duration(times[n-1])
+	return availability.Duration((times[(n-1)/2] + times[n/2]) / 2), availability.Duration(times[n-1])
 }
 
 func (t clientTally) describeGivenUp() say.Text {
@@ -102,8 +86,8 @@ func (t clientTally) describeGivenUp() say.Text {
 		return ""
 	}
 	text := say.Count(t.requests, "The clients gave up on {count} of {n} request.", "The clients gave up on {count} of {n} requests.", t.givenUp)
-	if t.requests == RequestsMax {
-		text = say.Fill("The clients gave up on {count} of their latest {total} requests.", t.givenUp, t.requests)
+	if t.timeout.most == 0 { // They gave up on none of the latest RequestsMax requests.
+		return text
 	}
 	return say.Sentences(text, say.Fill("Their timeout is {timeout}.", t.timeout.text()))
 }

@@ -25,7 +25,7 @@ func (f *facts) repairs(n *view.Node, peers []core.NodeID) []Move {
 		f.start(filter(peers, (^d.Existing()).Has)),
 		f.restart(filter(down, f.hasRiskyBackup)),
 	}
-	if f.isCutFromAny(n, peers) || slices.ContainsFunc(peers, d.Muted.Has) {
+	if f.isCutFromAny(n, peers) || slices.ContainsFunc(peers, d.MovedOnUnheard.Has) {
 		moves = slices.Insert(moves, 0, f.heal())
 	}
 	return moves

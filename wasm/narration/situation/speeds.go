@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/availability"
 	"glassraft/core/say"
 )
 
@@ -76,7 +77,7 @@ func (f *facts) addBacklogs(s *Situation) {
 	}
 	if held != nil {
 		s.add(say.Count(len(held), "{nodes} still has writes that were queued at the old speed. They take another {time}.",
-			"{nodes} still have writes that were queued at the old speed. They take up to another {time}.", names(held), Duration(longest)),
+			"{nodes} still have writes that were queued at the old speed. They take up to another {time}.", names(held), availability.Duration(longest)),
 			Move{Label: "Wait for the writes", Wait: longest})
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/availability"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/narration/stop"
@@ -59,7 +60,7 @@ func (f *facts) addSlowPath(s *Situation, text say.Text, id core.NodeID, peers .
 	if across != nil {
 		far := f.nodes(isFar)
 		bringBack := forEach(far, say.Fill("Bring back {nodes}", names(far)), func(id core.NodeID) core.Event { return core.SetDistance{Node: id} })
-		s.add(say.Fill("The distance between the data centres accounts for {delay} each way.", Duration(core.FarDelay)), bringBack)
+		s.add(say.Fill("The distance between the data centres accounts for {delay} each way.", availability.Duration(core.FarDelay)), bringBack)
 	}
 	s.lesson, s.isTooSlow = lesson("random-timeouts", "Timeouts"), true
 }

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/core/check"
 	"glassraft/core/history"
+	"glassraft/core/majority"
 	"glassraft/core/view"
 	"glassraft/wasm/narration"
 	"glassraft/wasm/narration/stop"
@@ -211,9 +211,9 @@ func ifStillReachable(count *view.Decision, c *core.Cluster) *view.Decision {
 	if count == nil {
 		return nil
 	}
-	reach := check.ReachOf(c, c.Nodes()[count.Node-1], false)
+	responsive := majority.Responsive(c, c.Nodes()[count.Node-1])
 	for _, id := range narration.Counted(count) {
-		if reach[id] != check.PeerAnswers {
+		if !responsive.Has(id) {
 			return nil
 		}
 	}

@@ -26,3 +26,17 @@ func TestTheWritesOfSimulatedClientsPlayAtAnEvenPace(t *testing.T) {
 		require.InEpsilon(t, pace, float64(later.clock-start)/later.ms, 0.02)
 	}
 }
+
+func TestTheWritesOfClientsThatEndAreNotRoutine(t *testing.T) {
+	t.Parallel()
+	const span = 400 * core.Millisecond
+	h := newRun(t, 3)
+	until(t, h, func(c *core.Cluster) bool { return leads(c) && len(c.InFlight()) == 0 })
+	_, err := h.Do(core.AddClients{Count: 1, Options: core.ClientOptions{Operations: 1, Timeout: span, Attempts: 1, Keys: 1}})
+	require.NoError(t, err)
+	from, start := h.At(), h.Cluster().Now()
+	until(t, h, func(c *core.Cluster) bool { return c.Now() >= start+span })
+
+	seen := watch(playback.New(h, from, h.At()))
+	require.Less(t, seen[len(seen)/4].clock-start, span/10, "the write gets more than its share of the time")
+}

@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
+	"glassraft/core/view"
 )
 
 // Durations in milliseconds of playback time.
@@ -89,7 +90,7 @@ type eventClass struct {
 
 // findGaps fills p.flights, and returns the gaps that give important events enough time. Among messages and disk
 // writes, only the first of each eventClass is important, because the viewer has then seen what the others look like.
-// Heartbeats are important only if no other messages arrive. While simulated clients are at work, replication and
+// Heartbeats are important only if no other messages arrive. While steady clients are at work, replication and
 // replies are routine, so that time passes evenly.
 func (p *Model) findGaps(run *history.History) (gaps []gap) {
 	p.flights = map[core.MsgID]flight{}
@@ -99,10 +100,11 @@ func (p *Model) findGaps(run *history.History) (gaps []gap) {
 		marks[i+1] = run.Mark(p.keyframes[i+1].event)
 		onlyHeartbeats = onlyHeartbeats && (!isNetworkDelivery(marks[i+1]) || isHeartbeat(marks[i+1]))
 	}
-	hasClients := slices.ContainsFunc(marks[1:], func(m history.Mark) bool { return m.Kind == core.KindClientAct })
+	isUnderLoad := slices.ContainsFunc(marks[1:], func(m history.Mark) bool { return m.Kind == core.KindClientAct }) &&
+		hasSteadyClients(run, p.keyframes[len(p.keyframes)-1].event)
 	startDepth, lastArrival, seen := run.Depth(p.keyframes[0].event), 0, map[eventClass]bool{}
 	for i, m := range marks {
-		if hasClients {
+		if isUnderLoad {
 			marks[i].Milestones &^= history.RequestDone
 		}
 		if i > 1 && marks[i-1].IsTurningPoint() {
@@ -112,7 +114,7 @@ func (p *Model) findGaps(run *history.History) (gaps []gap) {
 		switch {
 		case m.Kind == core.KindAppendThread:
 			class = eventClass{from: m.Node, to: m.Node}
-			if !seen[class] && !hasClients {
+			if !seen[class] && !isUnderLoad {
 				gaps = append(gaps, gap{i - 1, i, writeMs})
 			}
 		case !isNetworkDelivery(m):
@@ -121,7 +123,7 @@ func (p *Model) findGaps(run *history.History) (gaps []gap) {
 			trip := flight{
 				sent:        max(m.SentDepth-startDepth, 0),
 				arrived:     i,
-				unimportant: seen[class] || isHeartbeat(m) && !onlyHeartbeats || hasClients && isReplication(m),
+				unimportant: seen[class] || isHeartbeat(m) && !onlyHeartbeats || isUnderLoad && view.IsLoadMessage(class.message),
 			}
 			p.flights[m.Message] = trip
 			if trip.unimportant {
@@ -142,8 +144,14 @@ func isHeartbeat(m history.Mark) bool {
 	return m.MsgType == raftpb.MsgHeartbeat || m.MsgType == raftpb.MsgHeartbeatResp
 }
 
-func isReplication(m history.Mark) bool {
-	return isHeartbeat(m) || m.MsgType == raftpb.MsgProp || m.MsgType == raftpb.MsgApp || m.MsgType == raftpb.MsgAppResp
+// hasSteadyClients reports whether clients that go on until they are stopped were added in an event or before it.
+func hasSteadyClients(run *history.History, event history.EventID) bool {
+	for ; event != history.Start; event = run.Parent(event) {
+		if run.Mark(event).Kind == core.KindAddClients && run.Event(event).(core.AddClients).Options.Operations == 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // schedule sets when each keyframe begins.

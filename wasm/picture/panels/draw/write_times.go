@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"glassraft/core"
+	"glassraft/core/availability"
 	"glassraft/wasm/narration/situation"
 	"glassraft/wasm/ui"
 )
@@ -22,7 +23,7 @@ func drawWriteTimes(b *ui.Builder, writes []situation.Write) {
 	for i, w := range writes {
 		row := b.Add(list, "times."+strconv.Itoa(i), "li")
 		b.Text(row, row+".label", "span", string(w.Label()))
-		b.Text(row, row+".time", "span", situation.Duration(w.Took))
+		b.Text(row, row+".time", "span", availability.Duration(w.Took))
 		bar := b.Add(row, row+".bar", "svg:svg", "aria-hidden", "true")
 		b.Add(bar, bar+".fill", "svg:rect", "width", ui.Coord(100*float64(w.Took)/float64(longest))+"%", "height", "100%", "rx", "2")
 	}

@@ -1,19 +1,12 @@
 package draw
 
 import (
-	"slices"
-
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 )
 
 // Under steady load, dozens of messages come and go every second. While the run plays, a steady arrow from a leader to
 // each of its followers stands in for them.
-
-// loadTypes are the types of the messages that a steady load keeps causing.
-var loadTypes = []string{"MsgProp", "MsgApp", "MsgAppResp", "MsgReadIndex", "MsgReadIndexResp", "MsgHeartbeat", "MsgHeartbeatResp"}
-
-func isLoad(v *view.Message) bool { return slices.Contains(loadTypes, v.Type) }
 
 // steadyFlights returns the flights whose arrows stand in for the messages of a steady load.
 func steadyFlights(b *Canvas, m *app.Model) (flights []flight) {
