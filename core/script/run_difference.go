@@ -2,6 +2,7 @@ package script
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 
 	"glassraft/core/history"
@@ -41,11 +42,22 @@ func (d Difference) Diff() string {
 	text := ""
 	if d.Err == nil {
 		text = d.changedLines()
+		if d.isOnlySnapshotSize() {
+			text += "  Only the size of a snapshot differs, as it can after an upgrade. To update the script, run glassraft play -rewrite.\n"
+		}
 	}
 	if d.Stack != "" {
 		text += "  a node has panicked in\n" + d.Stack + "\n"
 	}
 	return text
+}
+
+var snapshotSizePattern = regexp.MustCompile(`( took snapshot \S+) of \d+ bytes`)
+
+// isOnlySnapshotSize reports whether the outputs differ in nothing but the sizes of snapshots.
+func (d Difference) isOnlySnapshotSize() bool {
+	withoutSizes := func(output string) string { return snapshotSizePattern.ReplaceAllString(output, "$1") }
+	return d.expected != d.Output && transcript.Matches(withoutSizes(d.expected), withoutSizes(d.Output), transcript.Same)
 }
 
 func (d Difference) changedLines() string {

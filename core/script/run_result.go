@@ -53,7 +53,7 @@ func (r *Runner) Run() Result {
 				d.Stack = cmp.Or(d.Stack, n.DownStack())
 			}
 			if o.Command.Expected != nil {
-				d.expected = *o.Command.Expected
+				d.expected = r.withRewordedErrors(*o.Command.Expected, o)
 			}
 			result.Differences = append(result.Differences, d)
 		}

@@ -22,7 +22,7 @@ func (r *Runner) withRewordedErrors(stated string, actual Outcome) string {
 			bySubject[subject] = line
 		}
 	}
-	// Nobody can update the script in a stored link or result.
+	// A link or result from before 1.8 can't be rewritten, so all its errors count as old.
 	isStored := r.file.Meanings.UpTo(Meanings17)
 	lines := slices.Collect(strings.Lines(stated))
 	for i, line := range lines {
@@ -31,8 +31,12 @@ func (r *Runner) withRewordedErrors(stated string, actual Outcome) string {
 		switch {
 		case isError && (isOld || isStored) && bySubject[subject] != "":
 			lines[i] = bySubject[subject]
-		case !isError && isOld && r.printer.Interaction && actual.Err != nil: // These scripts have no errorPrefix.
-			lines[i] = actual.Err.Error() + "\n"
+		case !isError && r.printer.Interaction && actual.Err != nil && i == len(lines)-1:
+			// These scripts have no errorPrefix. An error comes last, and usually begins with its command.
+			command, _, _ := strings.Cut(actual.Err.Error(), ": ")
+			if isOld || isStored && strings.HasPrefix(line, command+": ") {
+				lines[i] = actual.Err.Error() + "\n"
+			}
 		}
 	}
 	return strings.Join(lines, "")

@@ -23,21 +23,24 @@ func TestAnErrorInAnOldWordingMatchesAnyErrorOfItsCommandOrRequest(t *testing.T)
 		meanings script.Meanings
 		passes   bool
 	}{
-		"a command":                 {text: led + "crash 9\n----\nerror: crash 9: " + noNode, passes: true},
-		"a command that succeeds":   {text: led + "crash 1\n----\nerror: crash 9: " + noNode},
-		"other lines must match":    {text: led + "crash 9\n----\nS9 crashed\nerror: crash 9: " + noNode},
-		"an interaction script":     {text: "crash 9\n----\ncrash 9: " + noNode, passes: true},
-		"a failed expectation":      {text: led + "expect not S1.up\n----\nerror: " + noNode},
-		"another old wording":       {text: isRunning},
-		"the same in a stored link": {text: isRunning, meanings: script.Meanings17, passes: true},
-		"a request":                 {text: rejected + "----\nrequest 1#1 answered " + tooEarly + "\n", passes: true},
-		"another request":           {text: rejected + "----\nrequest 1#2 answered " + tooEarly + "\n"},
-		"a request for a command":   {text: rejected + "----\n" + tooEarly + "\n"},
-		"a request that succeeds":   {text: accepted + "----\nrequest 1#1 answered " + tooEarly + "\n"},
-		"a condition":               {text: rejected + `expect S1.answer = "error: legal is set KEY VALUE"`, passes: true},
-		"a condition on a success":  {text: accepted + `expect S1.answer != "error: legal is set KEY VALUE"`, passes: true},
-		"a condition on a new text": {text: rejected + `expect S1.answer != "error: something else"`, passes: true},
-		"a condition on a value":    {text: rejected + `expect S1.answer != legal`, passes: true},
+		"a command":                   {text: led + "crash 9\n----\nerror: crash 9: " + noNode, passes: true},
+		"a command that succeeds":     {text: led + "crash 1\n----\nerror: crash 9: " + noNode},
+		"other lines must match":      {text: led + "crash 9\n----\nS9 crashed\nerror: crash 9: " + noNode},
+		"an interaction script":       {text: "crash 9\n----\ncrash 9: " + noNode, passes: true},
+		"a stored interaction script": {text: "crash 9\n----\ncrash 9: no such node\n", meanings: script.Meanings17, passes: true},
+		"one that states no error":    {text: "crash 9\n----\nok\n", meanings: script.Meanings17},
+		"a user's own words":          {text: rejected + `expect S1.answer = "error: illegal move: not a legal one"`},
+		"a failed expectation":        {text: led + "expect not S1.up\n----\nerror: " + noNode},
+		"another old wording":         {text: isRunning},
+		"the same in a stored link":   {text: isRunning, meanings: script.Meanings17, passes: true},
+		"a request":                   {text: rejected + "----\nrequest 1#1 answered " + tooEarly + "\n", passes: true},
+		"another request":             {text: rejected + "----\nrequest 1#2 answered " + tooEarly + "\n"},
+		"a request for a command":     {text: rejected + "----\n" + tooEarly + "\n"},
+		"a request that succeeds":     {text: accepted + "----\nrequest 1#1 answered " + tooEarly + "\n"},
+		"a condition":                 {text: rejected + `expect S1.answer = "error: legal is set KEY VALUE"`, passes: true},
+		"a condition on a success":    {text: accepted + `expect S1.answer != "error: legal is set KEY VALUE"`, passes: true},
+		"a condition on a new text":   {text: rejected + `expect S1.answer != "error: something else"`, passes: true},
+		"a condition on a value":      {text: rejected + `expect S1.answer != legal`, passes: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -59,4 +62,19 @@ func TestAMutedRunnerAcceptsAnErrorInAnOldWording(t *testing.T) {
 	require.NoError(t, err)
 	runner.Mute()
 	require.Empty(t, runner.Run().Differences)
+}
+
+func TestADiffLeavesOutAnAcceptedOldError(t *testing.T) {
+	t.Parallel()
+	result := run(t, "glassraft 1\nlog-level none\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\nlog-level error\npropose 1 set x\nrun for 10ms\n"+
+		"----\nrequest 1#1 answered error: legal is set KEY VALUE\n99 events, 0ms to 10ms\n")
+	require.Len(t, result.Differences, 1)
+	require.Equal(t, "  - 99 events, 0ms to 10ms\n  + 3 events, 0ms to 10ms\n", result.Differences[0].Diff())
+}
+
+func TestADiffSaysWhatToDoIfOnlyASnapshotsSizeDiffers(t *testing.T) {
+	t.Parallel()
+	const snapshot = "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\nsnapshot 1\n----\n"
+	require.Contains(t, run(t, snapshot+"S1 took snapshot 1/1 of 1 bytes\n").Differences[0].Diff(), "play -rewrite")
+	require.NotContains(t, run(t, snapshot+"S1 took snapshot 1/9 of 1 bytes\n").Differences[0].Diff(), "play -rewrite")
 }
