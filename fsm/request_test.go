@@ -42,7 +42,7 @@ func TestParseRequestErrorsSayWhatIsLegal(t *testing.T) {
 	const (
 		clients   = " is invalid; use 1 to 32 ASCII letters, digits, hyphens or underscores"
 		sequences = " is invalid; write 1 or more (below 2^64), without leading zeros"
-		printable = " is unprintable or too new; write it as an escape in double quotes: "
+		printable = " cannot be used directly; write it as an escape in double quotes: "
 	)
 	long := strings.Repeat("a", fsm.ClientBytesMax)
 	for name, row := range map[string]struct{ data, want string }{

@@ -225,7 +225,7 @@ func TestSessionsRefuseForeignText(t *testing.T) {
 		"empty line":       {"session a 1 ok\n\n", `line 2: expected session CLIENT SEQUENCE:HASH RESPONSE, but found ""`},
 		"bad client":       {"session a.b 1 ok\n", `line 1: client name "a.b" is invalid; use 1 to 32 ASCII letters, digits, hyphens or underscores`},
 		"bad sequence":     {"session a 0 ok\n", `line 1: sequence number "0"` + sequences},
-		"bad hash":         {"session a 1:xyz ok\n", `line 1: found "session a 1:xyz ok", but a snapshot would spell it "session a 1 ok"`},
+		"bad hash":         {"session a 1:xyz ok\n", `line 1: expected a hash of 16 lower-case hexadecimal digits, not all zero, but found "xyz"`},
 		"no response":      {"session a 1 \n", `line 1: expected a response of one word, or a phrase such as ok, but found ""`},
 		"two words":        {"session a 1 yes no\n", `line 1: expected a response of one word, or a phrase such as ok, but found "yes no"`},
 		"bad word":         {"session a 1 ye's\n", `line 1: the word "ye's"` + wholly},
