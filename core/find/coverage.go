@@ -13,7 +13,7 @@ import (
 )
 
 // Coverage counts the runs of a search that exercised each feature. Its keys look like "message MsgApp",
-// "role leader", "transition follower > candidate", "flow StateProbe", "effect Applied", "depth joint"
+// "role leader", "flow StateProbe", "effect Applied", "depth joint"
 // and, for Result.Gaps, "checks complete".
 type Coverage map[string]int
 
@@ -87,9 +87,9 @@ func (c Coverage) String() string {
 type runCoverage struct {
 	depth          *depth
 	messages       [64]bool
-	transitions    [len(roles)][len(roles)]bool // indexed by the old and the new core.Role
-	progressStates [len(progressStates)]bool    // indexed by tracker.StateType
-	effects        [64]string                   // indexed by core.EffectKind: its key in Coverage, or "" if it has not occurred
+	roles          [len(roles)]bool          // indexed by core.Role
+	progressStates [len(progressStates)]bool // indexed by tracker.StateType
+	effects        [64]string                // indexed by core.EffectKind: its key in Coverage, or "" if it has not occurred
 }
 
 // These fail to compile if there are more roles or states than the arrays have room for.
@@ -110,7 +110,7 @@ func (s *runCoverage) observe(r *Run) {
 		}
 		switch fx := fx.(type) {
 		case core.StateChanged:
-			s.transitions[fx.Before.Role][fx.After.Role] = true
+			s.roles[fx.Before.Role], s.roles[fx.After.Role] = true, true
 		case core.MessageSent:
 			if t := fx.Message.Raft.GetType(); int(t) < len(s.messages) {
 				s.messages[t] = true
@@ -144,14 +144,9 @@ func (s *runCoverage) coverage() Coverage {
 			c["message "+raftpb.MessageType(t).String()] = 1
 		}
 	}
-	for from, row := range s.transitions {
-		for to, is := range row {
-			if is {
-				c["role "+core.Role(from).String()], c["role "+core.Role(to).String()] = 1, 1
-			}
-			if is && from != to {
-				c["transition "+core.Role(from).String()+" > "+core.Role(to).String()] = 1
-			}
+	for role, is := range s.roles {
+		if is {
+			c["role "+core.Role(role).String()] = 1
 		}
 	}
 	for state, is := range s.progressStates {

@@ -26,9 +26,9 @@ func (w World) Validate() error {
 	}
 	return cmp.Or(
 		validateStart(w.Begin, w.Nodes),
-		inRange("clients", w.Clients, 0, core.ClientsMax),
-		inRange("events", w.Events, 1, history.EventsMax),
-		inRange("the version in VaryVersion", w.VaryVersion, 0, varyVersionLatest),
+		inRange("the number of clients", w.Clients, 0, core.ClientsMax),
+		inRange("the number of events", w.Events, 1, history.EventsMax),
+		inRange("VaryVersion", w.VaryVersion, 0, varyVersionLatest),
 		w.validateWeather(),
 		w.validateFixed(),
 		w.machine().Validate(),
@@ -101,7 +101,7 @@ func validateStart(begin []core.Event, nodes int) error {
 	if len(begin) > 0 && nodes == 0 {
 		return validateEvents("Begin", begin)
 	}
-	return cmp.Or(validateEvents("Begin", begin), inRange("nodes", nodes, 1, core.NodesMax))
+	return cmp.Or(validateEvents("Begin", begin), inRange("the number of nodes", nodes, 1, core.NodesMax))
 }
 
 func validateEvents(name string, events []core.Event) error {
@@ -113,7 +113,7 @@ func validateEvents(name string, events []core.Event) error {
 
 func inRange(what string, value, low, high int) error {
 	if value < low || value > high {
-		return fmt.Errorf("the number of %s must be from %d to %d, but is %d%.0w", what, low, high, value, core.ErrLimit)
+		return fmt.Errorf("%s must be from %d to %d, but is %d%.0w", what, low, high, value, core.ErrLimit)
 	}
 	return nil
 }

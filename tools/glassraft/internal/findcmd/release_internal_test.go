@@ -1,6 +1,7 @@
 package findcmd
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -140,6 +141,8 @@ func TestInterruptedSearchesOfReleases3And4AreResumedWithTheSameRuns(t *testing.
 		require.NoError(t, err)
 		want, err := readResults(release + "shard-0.ndjson")
 		require.NoError(t, err)
+		// Releases up to 1.7 also counted changes of role.
+		maps.DeleteFunc(want[0].Coverage, func(key string, _ int) bool { return strings.HasPrefix(key, "transition ") })
 		require.NotEmpty(t, want[0].Coverage)
 		require.Subset(t, got[0].Coverage, want[0].Coverage, release)
 	}
