@@ -46,8 +46,9 @@ func parseRequest(text string) (string, error) {
 
 // longFormError says why a command with a known verb doesn't have the form of usage.
 func longFormError(command, usage string) error {
-	switch words, needed := len(strings.Fields(command)), len(strings.Fields(usage)); {
-	case strings.ContainsAny(command, "\"'`"):
+	words, hasBadQuote := countWords(command)
+	switch needed := len(strings.Fields(usage)); {
+	case hasBadQuote:
 		return say.Error("A quote is misplaced or not closed. Put double quotes around the whole key or value: {request}", say.Verbatim(`set x "it's on"`))
 	case words < needed:
 		return say.Error("A word is missing. Write it like this: {request}", say.Verbatim(usage))
@@ -55,6 +56,21 @@ func longFormError(command, usage string) error {
 		return say.Error("There are too many words. Write {request}, with double quotes around any text that has spaces.", say.Verbatim(usage))
 	}
 	return say.Error("The request is too long, or has a character that isn’t allowed, such as a tab.")
+}
+
+// countWords counts the words of a command. A text in double quotes is one word.
+func countWords(command string) (words int, hasBadQuote bool) {
+	for command = strings.TrimSpace(command); command != ""; words++ {
+		quoted, err := strconv.QuotedPrefix(command)
+		if err == nil && command[0] == '"' && (quoted == command || command[len(quoted)] == ' ') {
+			command = strings.TrimSpace(command[len(quoted):])
+			continue
+		}
+		word, rest, _ := strings.Cut(command, " ")
+		hasBadQuote = hasBadQuote || strings.ContainsAny(word, "\"'`")
+		command = strings.TrimSpace(rest)
+	}
+	return words, hasBadQuote
 }
 
 // shortFormError says what is wrong with the result of parseShortForm.
@@ -68,7 +84,7 @@ func shortFormError(c fsm.Command) error {
 	case isWrite && c.Value == "":
 		return say.Error("The value is missing. Write it like this: x=5")
 	}
-	return say.Error("That isn’t a request. Write it like this: x=5, get x or del x.")
+	return say.Error("That isn’t a request. Write it like this: x=5, get x or delete x.")
 }
 
 const (
