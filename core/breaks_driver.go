@@ -25,7 +25,7 @@ func (c *Cluster) disableBreaks() error {
 	case len(c.nodes) > 0:
 		return refusal(ErrConfig, "mend must come before the first node is added")
 	case c.breaksDisabled:
-		return refusal(ErrNothingNew, "there is nothing to mend, because every driver keeps its contract")
+		return refusal(ErrNothingNew, "an earlier mend has already turned off the deliberate bugs; remove this one")
 	}
 	c.breaksDisabled = true
 	return nil

@@ -36,7 +36,7 @@ func TestNodesStartFromASnapshot(t *testing.T) {
 		require.Equal(t, core.HardState{Commit: 10}, core.HardStateOf(hard), "what the snapshot covers is committed on disk too")
 		require.False(t, n.HasReady())
 	}
-	w.requireRefused(core.Crash{Node: 1, How: core.CrashTorn}, "crash 1 how=torn: S1 has no write in progress that a crash could tear")
+	w.requireRefused(core.Crash{Node: 1, How: core.CrashTorn}, "crash 1 how=torn: S1 has no write in progress that a crash could tear; crash it during a write, or choose another kind of crash")
 	w.requireRefused(core.TakeSnapshot{Node: 1}, "snapshot 1: S1 has applied nothing after index 10, so a snapshot would add nothing")
 	w.Elect(1)
 	h := w.Propose(1, "append x a")

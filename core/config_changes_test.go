@@ -59,7 +59,7 @@ func TestRestartRefusesOptionsThatDoNotFit(t *testing.T) {
 	w.Settle()
 	w.Do(core.Compact{Node: 1, Index: 2})
 	w.Do(core.Crash{Node: 1})
-	w.requireRefused(core.Restart{Node: 2, Options: changed("prevote=true")}, "restart 2 prevote=true: S2 is already running")
+	w.requireRefused(core.Restart{Node: 2, Options: changed("prevote=true")}, "restart 2 prevote=true: S2 is already running; to restart it, crash it first")
 	w.requireRefused(core.Restart{Node: 1, Options: changed("heartbeat-tick=0")},
 		"restart 1 heartbeat-tick=0: heartbeat-tick must be 1 or more, but is 0")
 	w.requireRefused(core.Restart{Node: 1, Options: changed("durable-machine=false")},

@@ -71,7 +71,7 @@ func ExampleCluster_Do() {
 	// campaign 1: S1 is a candidate in term 1
 	// deliver 1.1: S2 is a follower in term 1
 	// deliver 2.1: S1 is a leader in term 1
-	// error: restart 1: S1 is already running
+	// error: restart 1: S1 is already running; to restart it, crash it first
 }
 
 // A leader that is cut off can't finish a write. When the network heals, it learns that the write is lost.

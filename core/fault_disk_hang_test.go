@@ -37,7 +37,7 @@ func TestLeaderWhoseDiskHangsGoesOnWithAsynchronousWrites(t *testing.T) {
 	require.Nil(t, write)
 	w.requireRefused(core.AppendThread{Node: 1}, "process-append-thread 1: the disk of S1 hangs; make it work again first")
 	w.requireRefused(core.AppendThread{Node: 1, Now: true}, "process-append-thread 1 now: the disk of S1 hangs; make it work again first")
-	w.requireRefused(core.Crash{Node: 1, How: core.CrashClean}, "crash 1 how=clean: S1 cannot finish its writes, because its disk hangs")
+	w.requireRefused(core.Crash{Node: 1, How: core.CrashClean}, "crash 1 how=clean: S1 cannot finish its writes, because its disk hangs; make the disk work again first, or choose another kind of crash")
 	w.requireRefused(core.Compact{Node: 1, Index: 1}, "compact 1 1: the disk of S1 hangs; make it work again first")
 	w.requireRefused(core.TakeSnapshot{Node: 1}, "snapshot 1: the disk of S1 hangs; make it work again first")
 
@@ -92,10 +92,10 @@ func TestLeaderWhoseDiskHangsIsReplacedWithSynchronousWrites(t *testing.T) {
 		core.Tick{Node: 1, Count: 1}, core.Ready{Node: 1}, core.Campaign{Node: 1}, core.Propose{Node: 1, Request: "set x 6"},
 		core.Read{Node: 1, Key: "x"}, core.TakeSnapshot{Node: 1}, core.ForgetLeader{Node: 1},
 	} {
-		w.requireRefused(e, e.String()+": S1 is stuck in a write, because its disk hangs")
+		w.requireRefused(e, e.String()+": S1 is stuck in a write, because its disk hangs; make the disk work again first")
 	}
-	w.requireRefused(core.Deliver{Msg: waits.ID}, core.Deliver{Msg: waits.ID}.String()+": the message must wait: S1 is stuck in a write, because its disk hangs")
-	w.requireRefused(core.Crash{Node: 1, How: core.CrashClean}, "crash 1 how=clean: S1 cannot finish its writes, because its disk hangs")
+	w.requireRefused(core.Deliver{Msg: waits.ID}, core.Deliver{Msg: waits.ID}.String()+": the message must wait: S1 is stuck in a write, because its disk hangs; make the disk work again first")
+	w.requireRefused(core.Crash{Node: 1, How: core.CrashClean}, "crash 1 how=clean: S1 cannot finish its writes, because its disk hangs; make the disk work again first, or choose another kind of crash")
 
 	w.Do(unhang(1))
 	require.Equal(t, clock+w.C.Now()-since, w.Node(1).Clock(), "the ticks it missed are lost")
@@ -134,7 +134,7 @@ func TestCrashWhileTheDiskHangsLosesWhatWaited(t *testing.T) {
 		require.Equal(t, 1, records)
 		for keep := range 2 {
 			e := core.Crash{Node: 1, How: core.CrashTorn, Keep: keep}
-			w.requireRefused(e, e.String()+": the disk of S1 hangs, so there is no write that a crash could tear")
+			w.requireRefused(e, e.String()+": the disk of S1 hangs, so there is no write that a crash could tear; choose another kind of crash")
 		}
 		w.Do(core.Crash{Node: 1})
 		w.Do(core.Restart{Node: 1})

@@ -185,7 +185,7 @@ func TestPowerCutStopsEveryoneAndTheDisksSurvive(t *testing.T) {
 	w.Elect(3)
 	w.requireValue("x", "5", 1, 2, 3)
 	w.Do(core.PowerCut{})
-	w.requireRefused(core.PowerCut{}, "power-cut: every node is already down")
+	w.requireRefused(core.PowerCut{}, "power-cut: every node is already down; restart a node first")
 }
 
 func TestWipedDiskIsAsNew(t *testing.T) {
@@ -251,7 +251,7 @@ func TestWaitPassesOverWhatIsDue(t *testing.T) {
 	require.Contains(t, w.C.InFlight(), m, "it is late")
 	w.requireRefused(core.Wait{Until: 100 * core.Millisecond}, "wait until-us=100000: cannot wait until 100ms; give a time after 100ms (the current time), and up to 31536000000ms")
 	// A longer wait would make several elections due at once.
-	w.requireRefused(core.Wait{Until: 5000 * core.Millisecond}, "wait until-us=5000000: cannot wait until 5000ms, because a timer of S1 fires at 293ms; to let timers fire, use run for")
+	w.requireRefused(core.Wait{Until: 5000 * core.Millisecond}, "wait until-us=5000000: cannot wait until 5000ms, because a timer of S1 fires at 293ms; to let timers fire, use a command such as run for 1s")
 	w.Do(core.PowerCut{})
 	w.Do(core.Wait{Until: 5000 * core.Millisecond})
 }

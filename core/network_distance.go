@@ -11,7 +11,7 @@ func (s *simNetwork) isFar(id NodeID) bool { return id <= NodesMax && s.far[id] 
 
 func (c *Cluster) setDistance(e SetDistance) error {
 	if e.Far == c.IsFar(e.Node) {
-		return refusal(ErrNothingNew, "{node} is already in that data centre", e.Node)
+		return refusal(ErrNothingNew, "{node} is already in that data centre; choose the other one, or another node", e.Node)
 	}
 	c.network.far[e.Node] = e.Far
 	for _, peer := range c.nodes { // As after SetLink, let new messages overtake the slower ones that are in flight.

@@ -86,7 +86,7 @@ func TestNodeMethodsOfANodeThatIsDown(t *testing.T) {
 	} {
 		require.EqualError(t, err, "S1 is down; restart it first", name)
 	}
-	require.EqualError(t, n.Crash(core.CrashLost, 0), "S1 is already down")
+	require.EqualError(t, n.Crash(core.CrashLost, 0), "S1 is already down; restart it first, or choose another node")
 	require.Zero(t, n.Behind(core.Millisecond))
 	require.NoError(t, n.Restart(7*core.Millisecond, core.OptionChanges{}))
 	require.Equal(t, 7*core.Millisecond, n.Clock())

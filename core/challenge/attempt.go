@@ -149,7 +149,7 @@ func (a *Attempt) Make(run Run, m Move) (*Attempt, error) {
 	evaluated := &evaluation{}
 	p := performer{a.Challenge, run.Cluster(), func(e core.Event) error {
 		if next.Events >= eventsMax {
-			return say.Error("{name}: {value}", core.ErrLimit, say.Fill("{count} events in one challenge", eventsMax))
+			return fmt.Errorf("%w%.0w", say.Error("an attempt can have at most {count} events; undo some moves, or start again", eventsMax), core.ErrLimit)
 		}
 		if _, err := run.Do(e); err != nil {
 			return err

@@ -64,7 +64,7 @@ func generateCase(seed uint64, topics []string, round int) (*Case, error) {
 			return w.found, w.err
 		}
 	}
-	return nil, say.Error("{name}: {value}", core.ErrLimit, say.Fill("no case within {count} runs", 2*caseRunsMax))
+	return nil, fmt.Errorf("%w%.0w", say.Error("no suitable question was found in {count} runs; try another seed", 2*caseRunsMax), core.ErrLimit)
 }
 
 // walk is a short random run with many elections and an unreliable network. It ends as soon as a message of a wanted

@@ -347,7 +347,7 @@ func TestTraceOfStopsAtAnEventThatIsNotPossible(t *testing.T) {
 	t.Parallel()
 	trace := string(history.TraceOf(core.Defaults(), []core.Event{add, core.Crash{Node: 1}, core.Crash{Node: 1}, campaign}))
 	require.Contains(t, trace, "2 [0ms] crash 1\n  S1 crashed\n")
-	require.Regexp(t, `\nerror: crash 1: S1 is already down\n$`, trace)
+	require.Regexp(t, `\nerror: crash 1: S1 is already down; restart it first, or choose another node\n$`, trace)
 	require.Equal(t, "error: the tick interval must be from 0.001ms to 1000ms, but is 0ms\n", string(history.TraceOf(core.Config{}, nil)))
 }
 

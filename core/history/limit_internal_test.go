@@ -18,7 +18,7 @@ func TestAFullHistoryTakesNoNewEvent(t *testing.T) {
 	h.tree = append(h.tree, make([]treeNode, EventsMax-h.Len())...)
 	fx, err := h.Do(core.Crash{Node: 1})
 	require.ErrorIs(t, err, core.ErrLimit)
-	require.EqualError(t, err, "limit reached: the run is too large to continue, because it has 1000000 events")
+	require.EqualError(t, err, "the run is too large to continue, because it has 1000000 events")
 	require.Nil(t, fx)
 	require.Equal(t, 1, h.Cluster().Events())
 	require.EqualValues(t, 1, h.At())

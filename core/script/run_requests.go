@@ -55,7 +55,7 @@ func (r *Runner) recordMalformedRequest() {
 		return
 	}
 	if err := CheckRequest(e.Request); err != nil {
-		err = fmt.Errorf("%w\n  Correct it or, if that is intended, state the response once it has arrived, as in: expect %v.answer != ok", err, e.Node)
+		err = fmt.Errorf("%w\n  Correct the request. If you want it to be rejected, let it finish and then add: expect %v.answer != ok", err, e.Node)
 		handle := r.cluster().Nodes()[e.Node-1].Asked()
 		log.malformed = append(log.malformed, malformedRequest{handle.ID, LineError{r.problems.line, err}})
 	}

@@ -106,7 +106,7 @@ S1 crashed
 
 crash 1
 ----
-error: crash 1: S1 is already down
+error: crash 1: S1 is already down; restart it first, or choose another node
 
 # The end.
 `, result.Text)
@@ -114,7 +114,7 @@ error: crash 1: S1 is already down
 
 func TestRunNamesTheLinesThatDiffer(t *testing.T) {
 	t.Parallel()
-	result := run(t, "glassraft 1\nadd-nodes 1 voters=(1)\n\ncrash 1\n----\nS2 crashed\n\nrestart 2\n----\nok\n\ncrash 1\n----\nerror: crash 1: S1 is already down\n\nexpect S1.up\n----\nerror: expectation does not hold: S1.up is false\n")
+	result := run(t, "glassraft 1\nadd-nodes 1 voters=(1)\n\ncrash 1\n----\nS2 crashed\n\nrestart 2\n----\nok\n\ncrash 1\n----\nerror: crash 1: S1 is already down; restart it first, or choose another node\n\nexpect S1.up\n----\nerror: expectation does not hold: S1.up is false\n")
 	var lines []int
 	for _, d := range result.Differences {
 		lines = append(lines, d.Line)

@@ -93,8 +93,11 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 		if *classList != "" && len(challenges) == 0 {
 			return cli.UsageError("-class needs -challenge for each challenge that you have set")
 		}
-		if *classList == "" && (len(columns) > 0 || *assigned != "") {
-			return cli.UsageError("-fill and -assign need -class")
+		if *classList == "" && len(columns) > 0 {
+			return cli.UsageError("-fill needs -class with your class list, as in -class students.csv")
+		}
+		if *classList == "" && *assigned != "" {
+			return cli.UsageError("-assign needs -class with your class list, as in -class students.csv")
 		}
 		var err error
 		if settings.Fills, err = pairFills(columns, points); err != nil {

@@ -88,7 +88,7 @@ func TestGrade(t *testing.T) {
 		{marks("-points", "1"), cli.StatusUsage, "", "-points needs -fill"},
 		{marks("-assign", class), cli.StatusUsage, "", "its first row must be"},
 		{marks("-assign", "missing"), cli.StatusUsage, "", "-assign missing: "},
-		{[]string{"-fill", "C", results}, cli.StatusUsage, "", "need -class"},
+		{[]string{"-fill", "C", results}, cli.StatusUsage, "", "-fill needs -class"},
 		{[]string{"-class", class, results}, cli.StatusUsage, "", "-class needs -challenge"},
 		{[]string{"-challenge", homework, "-class", class, "-o", class, results}, cli.StatusUsage, "", "-o would overwrite"},
 		{[]string{"-encoding", "x", results}, cli.StatusUsage, "", "x is not a known encoding"},

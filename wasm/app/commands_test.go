@@ -19,8 +19,8 @@ func TestLoadRefusesWhatDoesNotHold(t *testing.T) {
 		{"an expectation", head + "expect S1.role = leader\n", "script:3: expectation does not hold: S1.role is follower, not leader"},
 		{"an expectation with an output", head + "expect S1.role = leader\n----\nok\n", "script:3: expectation does not hold: S1.role is follower, not leader"},
 		{"an expectation that states that it does not hold", head + "expect S1.role = leader\n----\nerror: expectation does not hold: S1.role is follower, not leader\n", "script:3: expectation does not hold"},
-		{"an error in place of an output", head + "restart 2\n----\nok\n", "script:3: restart 2: S2 is already running"},
-		{"another error", head + "restart 2\n----\nerror: something else\n", "script:3: restart 2: S2 is already running"},
+		{"an error in place of an output", head + "restart 2\n----\nok\n", "script:3: restart 2: S2 is already running; to restart it, crash it first"},
+		{"another error", head + "restart 2\n----\nerror: something else\n", "script:3: restart 2: S2 is already running; to restart it, crash it first"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
@@ -29,7 +29,7 @@ func TestLoadRefusesWhatDoesNotHold(t *testing.T) {
 		})
 	}
 	m := pagetest.Page(t, 3)
-	require.NoError(t, m.Session.Load(head+"restart 2\n----\nerror: restart 2: S2 is already running\n\ncampaign 1\n----\nstale\n"), "a stale output is no error")
+	require.NoError(t, m.Session.Load(head+"restart 2\n----\nerror: restart 2: S2 is already running; to restart it, crash it first\n\ncampaign 1\n----\nstale\n"), "a stale output is no error")
 	require.Equal(t, 2, m.Session.Total())
 }
 

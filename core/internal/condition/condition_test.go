@@ -280,8 +280,8 @@ func TestConditionsThatAreNot(t *testing.T) {
 	odd := `S1.value(x)=` + strings.Repeat("\xff", 300)
 	tests := []struct{ name, text, want string }{
 		{"nothing", " ", "the condition is missing; write one such as leader = S1"},
-		{"a slip in a subject", "laeder = S1", `unknown subject "laeder" (did you mean leader?)`},
-		{"nothing like it", "S1.up and happiness", `unknown subject "happiness"; expected one such as S1.role, every.commit, leader, leaders or up. For the value of a key, write S1.value(happiness)`},
+		{"a slip in a subject", "laeder = S1", `unknown name "laeder" (did you mean leader?)`},
+		{"nothing like it", "S1.up and happiness", `unknown name "happiness"; a condition can test things such as S1.role, every.commit, leader, leaders or up. For the value of a key, write S1.value(happiness)`},
 		{"a slip in a field", "S1.trem = 2", `unknown field "trem" (did you mean term?)`},
 		{"the paper's word for a field", "S1.commitIndex = 2", `unknown field "commitIndex" (did you mean commit?)`},
 		{"a key for a field", "S1.x = 2", `unknown field "x"; expected one such as role, term, commit, last, log, snapshot or up. For the value of a key, write S1.value(x)`},
@@ -291,8 +291,8 @@ func TestConditionsThatAreNot(t *testing.T) {
 		{"no node", ".term = 2", `unknown node ""; expected S1 to S25, every, any or leader`},
 		{"a node alone", "S1 = leader", "S1 needs a field, as in S1.role = follower; to test who leads, write leader = S1"},
 		{"a field without a node", "role = leader", `"role" is a field of a node; write S1.role, every.role, any.role or leader.role`},
-		{"no subject", "safe and", "expected a subject such as S1.term, leader or safe, but found nothing"},
-		{"an operator first", "= 3", `expected a subject such as S1.term, leader or safe, but found "="`},
+		{"no subject", "safe and", "expected something to test, such as S1.term, leader or safe, but found nothing"},
+		{"an operator first", "= 3", `expected something to test, such as S1.term, leader or safe, but found "="`},
 		{"no operator", "S1.term", "S1.term is not compared with anything; add =, !=, <, <=, > or >=, and then a whole number"},
 		{"no operator before and", "leader and safe", "leader is not compared with anything; add = or !=, and then S1 to S25 or none"},
 		{"two signs", "S1.term == 2", `S1.term cannot be followed by "=="; expected =, !=, <, <=, > or >=`},

@@ -14,7 +14,7 @@ func TestConditionErrorsNameTheWrongToken(t *testing.T) {
 	for text, want := range map[string]string{
 		`(safe]`:            `but found "]"`,
 		`(safe ")"`:         `but found ")"`,
-		`safe and or safe`:  `expected a subject such as S1.term, leader or safe, but found "or"`,
+		`safe and or safe`:  `expected something to test, such as S1.term, leader or safe, but found "or"`,
 		`S1.term = =`:       "the value to compare S1.term with is missing",
 		`(S1.term = )`:      "the value to compare S1.term with is missing",
 		`S1.term = S1.vote`: "S1.term cannot be compared with S1.vote",

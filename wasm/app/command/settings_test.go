@@ -226,7 +226,7 @@ func TestFormsExplainARefusal(t *testing.T) {
 		{action.SetFaults, "count", "1.5", "Add clients: expected a whole number from 0 to "},
 		{action.RunFor, "time", "100", "Virtual time: expected a time above 0 with its unit"},
 		{action.ChangeMembers, "changes", ",", "Changes: expected v, l or r"},
-		{action.CutLink, "to", "2", "the link S1>S2 is already cut"},
+		{action.CutLink, "to", "2", "the link S1>S2 is already cut; heal it first, or choose another link"},
 	} {
 		m := after(pagetest.Leading, "cut 1 2")(t)
 		fill(t, m, row.id, row.field, row.text)

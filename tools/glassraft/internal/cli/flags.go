@@ -5,9 +5,11 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
+	"glassraft/core"
 	"glassraft/core/script"
 )
 
@@ -40,6 +42,11 @@ func parseFlag(flags *flag.FlagSet, args []string) (rest []string, err error) {
 	name, value, hasValue := strings.Cut(strings.TrimPrefix(args[0][1:], "-"), "=")
 	f, rest := flags.Lookup(name), args[1:]
 	switch {
+	case f == nil && slices.Contains(core.ConfigNames(), name):
+		if !hasValue && len(rest) > 0 {
+			value = rest[0]
+		}
+		return nil, clusterOptionAsFlag(flags, name, value)
 	case f == nil:
 		return nil, unknownFlag(flags, name)
 	case hasValue:
@@ -56,6 +63,32 @@ func parseFlag(flags *flag.FlagSet, args []string) (rest []string, err error) {
 	return rest, nil
 }
 
+// clusterOptionAsFlag returns the error for an option of the config line that was given as a flag. value is the word
+// that follows the name, which may be unrelated.
+func clusterOptionAsFlag(flags *flag.FlagSet, name, value string) error {
+	setting := name + "=VALUE"
+	for _, v := range []string{"true", value} {
+		if config := core.BaseConfig(); v != "" && config.SetOption(name, v) == nil {
+			setting = name + "=" + v
+		}
+	}
+	switch {
+	case flags.Lookup("config") != nil:
+		return fmt.Errorf("-%s is an option of the cluster, not a flag; write -config %s", name, setting)
+	case flags.Lookup("with") != nil:
+		return fmt.Errorf("-%s is an option of the cluster, not a flag; write -with %s to set it for B, or put it in the script's config line", name, setting)
+	case flags.Name() == "play":
+		return fmt.Errorf(`-%s is an option of the cluster, not a flag; put "config %s" below the first line of the script`, name, setting)
+	}
+	return unknownFlag(flags, name)
+}
+
+// flagSynonyms maps the names that other programs give their flags to those of this one.
+var flagSynonyms = map[string]string{
+	"port": "addr", "host": "addr", "listen": "addr", "out": "o", "output": "o", "v": "why", "verbose": "why", "explain": "why",
+	"update": "rewrite", "j": "cores", "workers": "cores", "parallel": "cores",
+}
+
 // unknownFlag returns the error for a name that is not a flag, or flag.ErrHelp.
 func unknownFlag(flags *flag.FlagSet, name string) error {
 	if name == "h" || name == "help" {
@@ -63,6 +96,9 @@ func unknownFlag(flags *flag.FlagSet, name string) error {
 	}
 	var names []string
 	flags.VisitAll(func(f *flag.Flag) { names = append(names, f.Name) })
+	if meant := flagSynonyms[name]; slices.Contains(names, meant) {
+		return fmt.Errorf("unknown flag -%s (did you mean -%s?)", name, meant)
+	}
 	if nearest, found := script.Nearest(name, names); found {
 		return fmt.Errorf("unknown flag -%s (did you mean -%s?)", name, nearest)
 	}

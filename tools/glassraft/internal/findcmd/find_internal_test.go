@@ -56,7 +56,7 @@ func TestFindRefusesBadInput(t *testing.T) {
 	}{
 		"no quotes":                  {[]string{"leaders", "=", "2"}, `put the whole condition in quotes, as in: glassraft find "leaders = 2"`},
 		"no condition":               {nil, `give a condition to search for, as in: glassraft find "leaders = 2"`},
-		"a condition with a slip":    {[]string{"leadres = 2"}, `"leadres = 2": unknown subject`},
+		"a condition with a slip":    {[]string{"leadres = 2"}, `"leadres = 2": unknown name`},
 		"a shard beyond the last":    {[]string{"-shard", "3/3", "safe"}, `expected i/n with i from 0 to n-1, such as 0/3, but found "3/3"`},
 		"shards of every order":      {[]string{"-depth", "2", "-shard", "0/2", "safe"}, "-depth can't be combined with -shard"},
 		"half a shard":               {[]string{"-shard", "1", "safe"}, `expected i/n with i from 0 to n-1, such as 0/3, but found "1"`},

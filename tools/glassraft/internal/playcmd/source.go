@@ -11,6 +11,7 @@ import (
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/glassraft/internal/scriptfile"
 	"glassraft/wasm/source/terminal"
 )
 
@@ -51,7 +52,11 @@ func (o *sourceOptions) check(flags *flag.FlagSet, files []string) (err error) {
 		return cli.UsageError("-source and -%s cannot be combined", other)
 	}
 	if o.text != listEvents {
-		if o.events, err = parseEventChoice(o.text); err != nil {
+		o.events, err = parseEventChoice(o.text)
+		if err != nil && len(files) == 0 && (cli.FileExists(o.text) || scriptfile.IsBuiltIn(o.text)) {
+			return cli.UsageError("-source needs an event's number before the script, as in -source 12 %s; to see the numbers, use -source list %[1]s", o.text)
+		}
+		if err != nil {
 			return cli.UsageError("-source: %v", err)
 		}
 	}
