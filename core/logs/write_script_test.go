@@ -83,7 +83,7 @@ func TestScriptsNameTheRemedy(t *testing.T) {
 			outcome, more := runner.Step()
 			for ; more && outcome.Err == nil; outcome, more = runner.Step() {
 			}
-			require.ErrorContains(t, outcome.Err, "within")
+			require.ErrorContains(t, outcome.Err, "the condition is still false after")
 			leader, leads := view.Capture(runner.History().Cluster()).Leader()
 			require.True(t, leads)
 			require.Equal(t, "S3", leader.Name)
