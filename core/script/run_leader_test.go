@@ -46,7 +46,7 @@ func TestCommandsCanNameTheLeader(t *testing.T) {
 	require.Len(t, result.Differences, 1)
 	require.Equal(t, 6, result.Differences[0].Line)
 	require.EqualError(t, result.Differences[0].Err, // Scripts can state this text as an output.
-		"deliver-msgs: S2 is listed before drop=2, so nothing would be left to drop; list it only once, or put drop=2 first")
+		"deliver-msgs: node S2 is listed before drop=2, so nothing would be left to drop; list it only once, or put drop=2 first")
 	_, err = script.ParseCommand("crash ledaer")
 	require.ErrorContains(t, err, `a node such as 1 or S1, but found "ledaer"`)
 }
