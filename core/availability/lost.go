@@ -25,14 +25,16 @@ type survivors struct {
 
 	lost []*write // the writes that some later leader has lacked; shared by copies, so never changed in place
 	loss Loss
+
+	counted core.NodeID // the leader for which loss.Missing was counted
 }
 
-// Loss says which leaders have lacked answered writes. The zero value means that none has.
+// Loss describes the latest time that a leader was found to lack answered writes. The zero value means that none was.
 type Loss struct {
-	Leader core.NodeID // the latest leader that was the first to lack some write
-	Lacked int         // how many answered writes that leader lacked
-	// Missing is how many the latest leader lacks. It can be less than Lacked, because a leader may be replaced before
-	// it has overwritten the other logs.
+	Leader core.NodeID // that leader
+	Lacked int         // how many answered writes it lacked
+	// Missing is how many of all the lost writes are absent from the leader with the highest term. It can be less than
+	// Lacked, because a leader may crash or be replaced before it has overwritten the other logs.
 	Missing int
 }
 
@@ -59,12 +61,18 @@ func (s *survivors) observe(c *core.Cluster, effects core.Effects, l *ledger.Led
 			lost += s.check(c, n)
 		}
 	}
-	if s.lost != nil && (checksAll || lost > 0) {
-		if newest := c.Leader(nil); newest != nil {
-			s.loss.Missing = s.countLacking(newest)
-		}
+	if s.lost != nil {
+		s.countMissing(c, checksAll || lost > 0)
 	}
 	return lost
+}
+
+// countMissing updates loss.Missing if the logs may have changed, or if only an earlier leader is left and can still commit.
+func (s *survivors) countMissing(c *core.Cluster, hasChanged bool) {
+	newest := c.Leader(nil)
+	if newest != nil && (hasChanged || newest.ID() != s.counted && !isSuperseded(c, newest)) {
+		s.counted, s.loss.Missing = newest.ID(), s.countLacking(newest)
+	}
 }
 
 // lose takes note of writes that a leader is the first to lack.
