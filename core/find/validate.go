@@ -69,7 +69,7 @@ func (w World) validateShrinking(goal Goal, found Found) error {
 func (s Search) validate(from Result) error {
 	for i, goal := range s.Goals {
 		if goal == nil {
-			return fmt.Errorf("the goal Goals[%d] is nil%.0w", i, core.ErrConfig)
+			return fmt.Errorf("element %d of Goals is nil%.0w", i, core.ErrConfig)
 		}
 	}
 	return cmp.Or(

@@ -132,7 +132,7 @@ func TestSearchesRefuseInvalidArguments(t *testing.T) {
 		"runs must be 1 or more, but is 0":       search(find.Search{}, 0),
 		"shards must be 0 or more, but is -2":    search(find.Search{Runs: 1, Shards: -2}, 0),
 		"runs done must be 0 or more, but is -1": search(find.Search{Runs: 1}, -1),
-		"Goals[1] is nil":                        search(find.Search{Runs: 1, Goals: []find.Goal{g, nil}}, 0),
+		"element 1 of Goals is nil":              search(find.Search{Runs: 1, Goals: []find.Goal{g, nil}}, 0),
 		"nodes must be from 1 to 25, but is -1":  explore(find.Small{Nodes: -1}, g, 1),
 		"nodes must be from 1 to 25, but is 0":   explore(find.Small{}, g, 1),
 		"campaigns must be 0 or more, but is -1": explore(find.Small{Nodes: 1, Campaigns: -1}, g, 1),

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// An error says what to write instead in plain English. And a script takes a stated error with “legal” for one of
-// release 1.7, which matches any other.
+// No message may list what is “legal”. A script treats an expected error with that wording as one from release 1.7 or
+// earlier, and accepts any error in its place.
 func TestNoMessageListsWhatIsLegal(t *testing.T) {
 	t.Parallel()
 	listsWhatIsLegal := regexp.MustCompile(`(?i).*\blegal( is\b| are\b| verbs\b|:).*`)

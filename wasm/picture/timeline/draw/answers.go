@@ -71,7 +71,7 @@ func answerPaths(h *history.History, a stripAxis, record availability.Record, fr
 func (a stripAxis) placeOf(h *history.History, r availability.Request) stage.Pixel {
 	end := r.End
 	if r.Outcome == core.Answered && !r.IsRead {
-		soon := r.End + core.Millisecond // It takes this long without a leader for a wait to count as an outage.
+		soon := r.End + core.Millisecond // Ongoing reports an outage only after 1 ms without a leader, so look that far ahead.
 		if outage := h.Story(h.Line()[r.EndEvent-1]).Clients().Ongoing(soon); outage.Length() > 0 {
 			end = outage.From
 		}
