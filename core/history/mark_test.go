@@ -204,7 +204,13 @@ func checkMarksOfRandomRun(t *rapid.T) *marked {
 	m := newMarked(t)
 	choices, oneIn := drawChoices(t)
 	for _, choice := range choices {
-		m.do(m.chaos(choice, oneIn))
+		e := m.chaos(choice, oneIn)
+		if delivery, is := e.(core.Deliver); is && choice%101 == 100 { // The run is too short to fill a backlog.
+			message, _ := m.frame.Message(delivery.Msg)
+			delivery.Overflows = message.From != message.To
+			e = delivery
+		}
+		m.do(e)
 	}
 	return m
 }
