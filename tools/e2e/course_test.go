@@ -124,7 +124,7 @@ func (p *page) walkLesson(lesson web.Lesson) {
 func TestSlowFirstChaptersByKeyboardOnAPhone(t *testing.T) {
 	t.Parallel()
 	end := slices.IndexFunc(web.Lessons(), func(l web.Lesson) bool { return l.Chapter == "Safety" })
-	require.Equal(t, 15, end)
+	require.Equal(t, 16, end)
 	require.Greater(t, learnByKeyboardOnAPhone(t, web.Lessons()[:end]), 20)
 }
 

@@ -309,7 +309,7 @@ func TestKeyboardAlone(t *testing.T) {
 		{kb.Enter, "bar-menu"},
 		{kb.Escape, "menu.bar"},
 		{kb.Enter, "bar-menu"},
-		{kb.Home + kb.ArrowDown + kb.ArrowDown, "menu.bar.cut"},
+		{kb.Home + kb.ArrowDown + kb.ArrowDown + kb.ArrowDown, "menu.bar.cut"},
 	} {
 		p.keys(step[0])
 		p.waitForFrames(0)
@@ -352,7 +352,7 @@ func TestLetterShortcutsWorkOnEveryLayout(t *testing.T) {
 		`key: "Χ", code: "KeyX"`:                 true,  // Greek with Caps Lock
 		`key: "ं", code: "KeyX"`:                 true,  // Hindi, which has a combining mark there
 		`key: "x", code: "KeyB"`:                 true,  // Dvorak
-		`key: "q", code: "KeyX"`:                 false, // Dvorak
+		`key: "y", code: "KeyX"`:                 false, // BÉPO
 		`key: "ö", code: "KeyX"`:                 false, // Turkish F
 		`key: "x", code: "KeyX", shiftKey: true`: false, // Caps Lock and Shift
 	} {
