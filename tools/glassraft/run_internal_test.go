@@ -49,6 +49,7 @@ func TestRunWithoutWork(t *testing.T) {
 		{"a quality too high", []string{"build", "-brotli", "12"}, cli.StatusUsage, "", "glassraft build: -brotli must be from 0 to 11, but is 12"},
 		{"no folder", []string{"build", "-o", ""}, cli.StatusUsage, "", "glassraft build: -o is empty; name a folder"},
 		{"a file to open without a page", []string{"build", "-open", "a.txt"}, cli.StatusUsage, "", "glassraft build: -open needs -single"},
+		{"a flag in place of a value", []string{"build", "-single", "-o", "a.html"}, cli.StatusUsage, "", "-single needs a value after it, but found the flag -o"},
 		{"too much", []string{"serve", "now"}, cli.StatusUsage, "", `glassraft serve: unexpected argument "now"`},
 		{"no port", []string{"serve", "-addr", "localhost"}, cli.StatusUsage, "", `glassraft serve: -addr needs a host and a port`},
 		{"no such port", []string{"serve", "-addr", "127.0.0.1:99999"}, cli.StatusFailed, "", "glassraft serve: -addr 127.0.0.1:99999: "},

@@ -105,6 +105,25 @@ func unknownFlag(flags *flag.FlagSet, name string) error {
 	return fmt.Errorf("unknown flag -%s; -h lists the flags", name)
 }
 
+// unexpectedArgument returns the error for an argument to a subcommand that takes only flags.
+func unexpectedArgument(flags *flag.FlagSet, argument string) error {
+	var withoutValue *flag.Flag // It took the next flag as its value, so that flag's value was left over.
+	flags.Visit(func(f *flag.Flag) {
+		if value := f.Value.String(); strings.HasPrefix(value, "-") && flags.Lookup(strings.TrimLeft(value, "-")) != nil {
+			withoutValue = f
+		}
+	})
+	switch addr := flags.Lookup("addr"); {
+	case withoutValue != nil:
+		return UsageError("-%s needs a value after it, but found the flag %s; -h describes the flags", withoutValue.Name, withoutValue.Value)
+	case flags.Lookup("o") != nil:
+		return UsageError("unexpected argument %q; to say where to write, use -o %[1]s", argument)
+	case addr != nil && strings.ContainsAny(argument, "0123456789"):
+		return UsageError("unexpected argument %q; to choose the address or port, use -addr, as in -addr %s", argument, addr.DefValue)
+	}
+	return UsageError("unexpected argument %q; %s takes only flags, which -h lists", argument, flags.Name())
+}
+
 // invalidValue returns the error for a value that a flag has rejected with err.
 func invalidValue(f *flag.Flag, value string, err error) error {
 	getter, isBuiltIn := f.Value.(flag.Getter)
