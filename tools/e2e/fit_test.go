@@ -22,11 +22,11 @@ func TestLargeTextBreaksNoWordOfThePath(t *testing.T) {
 	p.WaitUntil(t, query(".course-path li")+" !== null")
 	for _, size := range []int{0, 18, 24, 28} {
 		if size > 0 { // The browser's minimum font size has the same effect.
-			evaluate[any](p, fmt.Sprintf(`{
+			evaluate[any](p, fmt.Sprintf(`(() => {
 				const sheet = new CSSStyleSheet();
 				sheet.replaceSync(".course-path, .course-path * { font-size: %dpx !important; }");
 				document.adoptedStyleSheets = [sheet];
-			}`, size))
+			})()`, size))
 		}
 		for _, width := range []int64{320, 390, 641, 800, 1024, 1280, 1920} {
 			p.Resize(t, width, 800, false)

@@ -132,8 +132,8 @@ func TestLeavingDuringALongPreviewStoresTheText(t *testing.T) {
 	p.keys("x")
 	p.waitWithoutClock(query(testID("pending-stop"))) // After this pause, Undo takes back only the next key.
 	p.keys("y")
-	drafts := evaluate[[]string](p, query(testID("script-input"))+`.dispatchEvent(new InputEvent("beforeinput", { inputType: "historyUndo", bubbles: true }));
-		dispatchEvent(new Event("beforeunload", { cancelable: true }));
+	drafts := evaluate[[]string](p, query(testID("script-input"))+`.dispatchEvent(new InputEvent("beforeinput", { inputType: "historyUndo", bubbles: true })),
+		dispatchEvent(new Event("beforeunload", { cancelable: true })),
 		`+storedDrafts)
 	require.Equal(t, []string{text + "x"}, drafts)
 }
