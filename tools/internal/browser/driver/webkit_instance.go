@@ -72,6 +72,9 @@ func startWebKitInstance(ctx context.Context, driverPath string) (s *webkitInsta
 	environment := []string{
 		"PATH=" + os.Getenv("PATH"), "HOME=" + s.home, "DISPLAY=:" + display, "LANG=C.UTF-8",
 		"NO_AT_BRIDGE=1", "GSETTINGS_BACKEND=memory", "GIO_USE_VFS=local", // There is no desktop whose services could answer.
+		"WEBKIT_DISABLE_COMPOSITING_MODE=1", // Xvfb has no GPU, and emulating one would take a third of the processor time.
+		// Like v8Flags, these make a function of a WebAssembly program run much longer before it is optimised.
+		"JSC_thresholdForOMGOptimizeAfterWarmUp=1500000", "JSC_thresholdForOMGOptimizeSoon=15000",
 	}
 	if s.settingsDaemon, err = s.startProgram(environment, "xsettingsd", "-c", filepath.Join(s.home, "desktop")); err != nil {
 		return nil, err
