@@ -3,7 +3,7 @@
 //
 // It never looks inside the program: it uses the page's API, the data-testid attributes and the frame counter, and waits
 // for them, never for a fixed time. One site and one browser serve all tests; each test opens its own tab, with storage of
-// its own.
+// its own. In Chromium, a tab usually inherits an earlier tab's process and compiled code, as processes.go describes.
 //
 // Loading the page costs a processor second and a click a few hundredths, so small tests share a page as subtests. There are
 // three kinds of test:

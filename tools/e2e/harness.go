@@ -23,6 +23,8 @@ type Harness struct {
 
 	sources map[string]string // The source path for each request path: see Overrides.
 	browser driver.Browser
+
+	processes *processPool // It is nil unless Chromium shows the site.
 }
 
 // Start starts Chromium and loads the shared site of [sitetest], which TestMain must clean up. It returns
@@ -37,6 +39,9 @@ func StartIn(ctx context.Context, name browser.Name) (*Harness, error) {
 	}
 	if err := harness.loadSite(); err != nil {
 		return nil, errors.Join(err, harness.Close())
+	}
+	if name == browser.Chromium {
+		harness.processes = newProcessPool(harness)
 	}
 	return harness, nil
 }
@@ -67,4 +72,9 @@ func (h *Harness) loadSite() error {
 }
 
 // Close stops the browser.
-func (h *Harness) Close() error { return h.browser.Close() }
+func (h *Harness) Close() error {
+	if h.processes != nil {
+		defer h.processes.server.Close()
+	}
+	return h.browser.Close()
+}

@@ -58,10 +58,19 @@ func (h *Harness) NewTab(t testing.TB, overrides Overrides) *Tab {
 			override(w, r)
 			return
 		}
+		if h.processes != nil {
+			r.Header.Set("Accept-Encoding", "gzip") // Brotli takes twice as long to decode. Other servers and browsers cover it.
+		}
 		h.Handler.ServeHTTP(w, r)
 	}))
 	t.Cleanup(server.Close)
-	return h.NewTabAt(t, server.URL+"/")
+	if h.processes == nil {
+		return h.NewTabAt(t, server.URL+"/")
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), tabTimeout)
+	t.Cleanup(cancel)
+	tab, err := h.processes.lend(t, server.URL).OpenInSameProcess(ctx)
+	return wrapTab(t, server.URL+"/", tab, err)
 }
 
 // NewTabAt opens an empty tab for a page at another address, on the test's own server.

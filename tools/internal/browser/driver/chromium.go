@@ -59,10 +59,19 @@ func startChromium(ctx context.Context) (Browser, error) {
 }
 
 func (b *chromium) Open(ctx context.Context) (Tab, error) {
-	// A tab's context must come from the browser's, so the end of ctx is passed on.
-	limited, cancel := context.WithCancel(b.ctx)
+	tab, err := openChromiumTabUntil(ctx, b.ctx, chromedp.WithNewBrowserContext())
+	if err != nil {
+		return nil, err
+	}
+	return tab, nil
+}
+
+// openChromiumTabUntil opens a tab that works until ctx ends. A tab's context must come from the browser's, so the end of
+// ctx is passed on.
+func openChromiumTabUntil(ctx, parent context.Context, options ...chromedp.ContextOption) (*ChromiumTab, error) {
+	limited, cancel := context.WithCancel(parent)
 	unlink := context.AfterFunc(ctx, cancel)
-	tab, err := openChromiumTab(limited, chromedp.WithNewBrowserContext())
+	tab, err := openChromiumTab(limited, options...)
 	if err != nil {
 		cancel()
 		return nil, err
