@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core/find"
 	"glassraft/core/say/english"
+	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
 )
 
@@ -66,7 +67,7 @@ func (f *findCommand) explore(ctx context.Context) error {
 		} else {
 			fmt.Fprintf(f.stderr, "%v: after %s, and never after fewer\n", f.conditions[0], english.Count(result.Depth, "event"))
 		}
-		if address := f.pageLink(text); address != "" {
+		if address := f.pageLink(script.MeaningsToday, text); address != "" {
 			fmt.Fprintln(f.stderr, address)
 		}
 		return cmp.Or(f.printScript(text), cli.ErrReported)

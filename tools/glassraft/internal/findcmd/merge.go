@@ -66,6 +66,9 @@ func (f *findCommand) combineShards(first shardResults, shards map[int]shardResu
 			total.Finished = false
 			fmt.Fprintf(f.stderr, "note: shard %d/%d is unfinished: it has reached run %d of %d\n", shard, r.Shards, r.Done, r.Total)
 		}
+		if r.Meanings == "" { // One shard without a mark casts doubt on the whole search.
+			total.Meanings = ""
+		}
 		total.Runs += r.Runs
 		total.Events += r.Events
 		total.Seconds = max(total.Seconds, r.Seconds) // the shards ran at the same time

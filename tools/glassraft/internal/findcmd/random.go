@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"glassraft/core/find"
+	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
 )
 
@@ -88,7 +89,7 @@ func (f *findCommand) shrink(ctx context.Context, list []foundRun, bar *cli.Prog
 			err = errors.Join(err, fmt.Errorf("run %d: %w", each.Seed, failed))
 			continue
 		}
-		list[i].Script = w.ScriptContext(ctx, c)
+		list[i].Script, list[i].meanings = w.ScriptContext(ctx, c), script.MeaningsToday
 	}
 	return err
 }

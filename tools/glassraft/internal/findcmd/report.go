@@ -51,6 +51,10 @@ func (f *findCommand) report(r shardResults) error {
 		case each.Seed == 0 && r.Finished && r.Runs == 0:
 			fmt.Fprintf(f.stderr, "%s: not searched, because this shard has no runs\n", r.Conditions[i])
 			continue
+		case each.Seed == 0 && r.doubt(i) != nil:
+			fmt.Fprintf(f.stderr, "%s: undecided, because %v; search again, with new files for -save\n", r.Conditions[i], r.doubt(i))
+			undecided = true
+			continue
 		case each.Seed == 0 && r.Finished && unexamined > 0 && extendsToPanics(r.Conditions[i]):
 			fmt.Fprintf(f.stderr, "%s: undecided, because a node panicked in %s that an earlier release only counted; search again, with new files for -save\n",
 				r.Conditions[i], english.Count(unexamined, "run"))
@@ -102,10 +106,13 @@ func (f *findCommand) report(r shardResults) error {
 			fmt.Fprintln(f.stderr, "note: an earlier release found this run, with a recovery check that added faults. "+
 				"If the script's last expect fails, delete that line; quiet still plays those faults")
 		}
+		if each.meanings.UpTo(script.Meanings17) {
+			fmt.Fprintln(f.stderr, "note: release 1.7 or earlier wrote this script. If it fails today, see "+f.docLink("docs/upgrading.md"))
+		}
 		if path := knownFaultPath.FindString(each.Script); path != "" {
 			fmt.Fprintf(f.stderr, "note: this is a known bug in etcd/raft: %s\n", f.docLink(path))
 		}
-		if address := f.pageLink(each.Script); address != "" {
+		if address := f.pageLink(each.meanings, each.Script); address != "" {
 			fmt.Fprintf(f.stderr, "%s\n", address)
 		}
 	}
@@ -202,8 +209,8 @@ func (f *findCommand) printScript(text string) error {
 }
 
 // pageLink returns a link that opens the run on the page; "" if the run is too long for one.
-func (f *findCommand) pageLink(text string) string {
-	file, err := script.Parse(text)
+func (f *findCommand) pageLink(m script.Meanings, text string) string {
+	file, err := script.ParseAs(m, text)
 	if err != nil {
 		return ""
 	}

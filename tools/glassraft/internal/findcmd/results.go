@@ -55,6 +55,8 @@ type foundRun struct {
 	Script string `json:"script,omitempty"` // the shrunk run
 	// Panic is true if the condition asks for any violation and has not held, but a node panicked in this run.
 	Panic bool `json:"panic,omitempty"`
+
+	meanings script.Meanings // of Script
 }
 
 // isBetter is like find.Found.Better, but a run in which the condition held beats one that only panicked.
@@ -138,8 +140,12 @@ func readResults(name string) ([]shardResults, error) {
 		if !r.isConsistent() {
 			return nil, fmt.Errorf("%s:%d: damaged results: their numbers contradict each other", name, i+1)
 		}
-		if err := r.checkMeanings(); err != nil {
-			return nil, fmt.Errorf("%s:%d: %w", name, i+1, err)
+		m, err := script.ParseMeanings(r.Meanings)
+		if err != nil {
+			return nil, fmt.Errorf("%s:%d: meanings: %w", name, i+1, err)
+		}
+		for j := range r.Found {
+			r.Found[j].meanings = m.Candidates()[0]
 		}
 		list = append(list, r)
 	}
@@ -184,6 +190,11 @@ func (f *findCommand) newCheckpointer() (*checkpointer, error) {
 	list, err := readResults(f.saveFile)
 	if err != nil {
 		return nil, cli.UsageError("%v; nothing was changed", err)
+	}
+	for i := range list[0].Conditions {
+		if err := list[0].doubt(i); err != nil {
+			return nil, cli.UsageError("%s: %v; start it again with a new file, or use -merge to see what it has found", f.saveFile, err)
+		}
 	}
 	for _, earlier := range earlierWorlds(f.world) { // A search of an earlier release continues with its own runs.
 		if list[0].World == earlier.String() {

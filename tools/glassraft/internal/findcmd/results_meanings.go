@@ -18,24 +18,20 @@ var (
 	unchangedCondition = regexp.MustCompile(`^(not recovers|violated\([^)]+\) > \d+|(every|any)\.role = (leader|follower|(pre-)?candidate))$`)
 )
 
-// checkMeanings returns an error if the search may have meant something else in the release that saved it. Its runs so
-// far would then say nothing about what it means today.
-func (r shardResults) checkMeanings() error {
-	m, err := script.ParseMeanings(r.Meanings)
-	switch {
-	case err != nil:
-		return fmt.Errorf("meanings: %w", err)
-	case m == script.MeaningsToday:
+// doubt returns an error if the search has no mark, and its i-th condition may have meant something else in the release
+// that saved it. Runs in which the condition didn't hold then say nothing about what it means today.
+func (r shardResults) doubt(i int) error {
+	const (
+		reason         = "an earlier release saved this search, in which %q may have had another meaning"
+		blockingWrites = "blocking-writes=true"
+	)
+	switch c := r.Conditions[i]; {
+	case r.Meanings != "":
 		return nil
-	}
-	const advice = "an earlier release saved this search, in which %q may have had another meaning; start it again with a new file"
-	for _, c := range r.Conditions {
-		if changedCondition.MatchString(c) && !unchangedCondition.MatchString(c) || mayBeUnchecked(c, r.World) {
-			return fmt.Errorf(advice, c)
-		}
-	}
-	if option := "blocking-writes=true"; strings.Contains(r.World, option) {
-		return fmt.Errorf(advice, option)
+	case changedCondition.MatchString(c) && !unchangedCondition.MatchString(c), mayBeUnchecked(c, r.World):
+		return fmt.Errorf(reason, c)
+	case strings.Contains(r.World, blockingWrites):
+		return fmt.Errorf(reason, blockingWrites)
 	}
 	return nil
 }
