@@ -18,6 +18,7 @@ const (
 	MeaningsUnknown = meanings.Unknown // of a result or link without a mark; a script must get one of its Candidates
 	Meanings16      = meanings.V16     // of release 1.6 and all earlier ones
 	Meanings17      = meanings.V17
+	Meanings18      = meanings.V18
 	MeaningsToday   = meanings.Today
 )
 

@@ -11,7 +11,7 @@ import (
 func TestAResultRecordsItsMeanings(t *testing.T) {
 	t.Parallel()
 	const result = "glassraft 1\nconfig seed=2\nresult Kim\n  campaign 1\n"
-	for _, m := range []script.Meanings{script.MeaningsUnknown, script.Meanings16, script.Meanings17, script.MeaningsToday} {
+	for _, m := range []script.Meanings{script.MeaningsUnknown, script.Meanings16, script.Meanings17, script.Meanings18, script.MeaningsToday} {
 		text := script.WithMark(result, m)
 		f, err := script.Parse(text)
 		require.NoError(t, err)

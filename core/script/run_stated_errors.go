@@ -12,8 +12,10 @@ const errorPrefix = "error: "
 
 // withRewordedErrors returns a stated output in which each error from before release 1.8 is replaced with the actual
 // error of the same command or request, if there is one. So a script still requires the failure, but not its old wording.
+// With today's meanings, it changes nothing.
 func (r *Runner) withRewordedErrors(stated string, actual Outcome) string {
-	if actual.Err == nil && !strings.Contains(actual.Output, errorPrefix) {
+	hasError := actual.Err != nil || strings.Contains(actual.Output, errorPrefix)
+	if !hasError || !r.file.Meanings.UpTo(Meanings18) {
 		return stated
 	}
 	bySubject := map[string]string{}

@@ -1,6 +1,7 @@
 package script_test
 
 import (
+	"cmp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -44,7 +45,7 @@ func TestAnErrorInAnOldWordingMatchesAnyErrorOfItsCommandOrRequest(t *testing.T)
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			file, err := script.ParseAs(row.meanings, row.text)
+			file, err := script.ParseAs(cmp.Or(row.meanings, script.Meanings18), row.text)
 			require.NoError(t, err)
 			result, err := script.Run(file)
 			require.NoError(t, err)
@@ -53,10 +54,22 @@ func TestAnErrorInAnOldWordingMatchesAnyErrorOfItsCommandOrRequest(t *testing.T)
 	}
 }
 
+func TestAnErrorInAnOldWordingMatchesNoOtherInAScriptFile(t *testing.T) {
+	t.Parallel()
+	const led = "glassraft 1\nlog-level none\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\nlog-level error\n"
+	for _, text := range []string{
+		led + "crash 1\ncrash 1\n----\nerror: crash 9: no such node: S9 (legal: S1)\n",
+		led + "propose 1 set x\nrun for 10ms\n" + `expect S1.answer = "error: legal is set KEY VALUE"`,
+		"crash 9\n----\ncrash 9: no such node: S9 (legal: S1)\n",
+	} {
+		require.Len(t, run(t, text).Differences, 1, text)
+	}
+}
+
 // The setup of a challenge runs muted, and then prints only the error.
 func TestAMutedRunnerAcceptsAnErrorInAnOldWording(t *testing.T) {
 	t.Parallel()
-	file, err := script.Parse("glassraft 1\ncrash 9\n----\nerror: crash 9: no such node: S9 (legal: none yet)\n")
+	file, err := script.ParseAs(script.Meanings18, "glassraft 1\ncrash 9\n----\nerror: crash 9: no such node: S9 (legal: none yet)\n")
 	require.NoError(t, err)
 	runner, err := script.NewRunner(file)
 	require.NoError(t, err)
@@ -66,8 +79,11 @@ func TestAMutedRunnerAcceptsAnErrorInAnOldWording(t *testing.T) {
 
 func TestADiffLeavesOutAnAcceptedOldError(t *testing.T) {
 	t.Parallel()
-	result := run(t, "glassraft 1\nlog-level none\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\nlog-level error\npropose 1 set x\nrun for 10ms\n"+
+	file, err := script.ParseAs(script.Meanings18, "glassraft 1\nlog-level none\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\nlog-level error\npropose 1 set x\nrun for 10ms\n"+
 		"----\nrequest 1#1 answered error: legal is set KEY VALUE\n99 events, 0ms to 10ms\n")
+	require.NoError(t, err)
+	result, err := script.Run(file)
+	require.NoError(t, err)
 	require.Len(t, result.Differences, 1)
 	require.Equal(t, "  - 99 events, 0ms to 10ms\n  + 3 events, 0ms to 10ms\n", result.Differences[0].Diff())
 }

@@ -83,7 +83,7 @@ func TestAResultIsGradedWithTheMeaningsThatItRecords(t *testing.T) {
 		results = append(results, m.String(), c.ResultOf("Kim", c.Solution))
 	}
 	got := gradeAgainst(t, teachers, results...)
-	require.Equal(t, []string{"yes|1.6", "no|1.7", "no|1.8"}, lines(got, "solved", "source"))
+	require.Equal(t, []string{"yes|1.6", "no|1.7", "no|1.9"}, lines(got, "solved", "source"))
 	require.Contains(t, lines(got, "note")[0], "in release 1.6")
 	require.Len(t, got.Challenges, 1)
 }

@@ -8,10 +8,11 @@ type Release int
 
 // The values are in chronological order. They change with each new value, so only String's result may be stored.
 const (
-	Unknown Release = iota - 3 // of something that was stored without a mark; see Candidates
+	Unknown Release = iota - 4 // of something that was stored without a mark; see Candidates
 	V16                        // 1.6 and all earlier releases
 	V17                        // 1.7
-	Today                      // since 1.8
+	V18                        // 1.8
+	Today                      // since 1.9
 )
 
 // UpTo reports whether r is the given release or an earlier one.
@@ -26,7 +27,7 @@ func (r Release) Candidates() []Release {
 	return []Release{r}
 }
 
-var names = map[Release]string{Unknown: "", V16: "1.6", V17: "1.7", Today: "1.8"}
+var names = map[Release]string{Unknown: "", V16: "1.6", V17: "1.7", V18: "1.8", Today: "1.9"}
 
 // String returns the release's number, such as "1.7", or "" for Unknown.
 func (r Release) String() string { return names[r] }
