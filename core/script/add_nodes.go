@@ -62,6 +62,31 @@ func (a Do) String() string {
 	return e.String() + a.options.String()
 }
 
+// NodeGroup describes the nodes that one add-nodes command starts.
+type NodeGroup struct {
+	Line    int
+	Options core.Options // from the config line, the with commands above it, and the command itself
+}
+
+// NodeGroups returns a group for each add-nodes command of a script.
+func (f *File) NodeGroups() (groups []NodeGroup) {
+	cluster := f.Config.Options
+	for _, c := range f.Commands {
+		do, _ := Outline(c.Action).(Do)
+		switch e := do.Event.(type) {
+		case core.SetOptions:
+			cluster = e.Options.Of(cluster)
+		case core.AddNodes:
+			options := do.options.Of(cluster)
+			if e.Options != nil && do.options == (core.OptionChanges{}) { // The event has a complete set.
+				options = *e.Options
+			}
+			groups = append(groups, NodeGroup{c.Line, options})
+		}
+	}
+	return groups
+}
+
 // LineOf returns the line of a script that causes an event in a cluster with the given core.Cluster.Options.
 func LineOf(e core.Event, cluster core.Options) string {
 	if add, adds := e.(core.AddNodes); adds && add.Options != nil {

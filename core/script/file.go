@@ -47,7 +47,8 @@ type File struct {
 	lines        []string // the script's lines, each with its original line ending
 	commentLines []int    // the indexes of the lines that are comments, in order
 	encoding     textfile.Encoding
-	markLine     int // the number of the line that is a Mark; 0 if there is none
+	markLine     int  // the number of the line that is a Mark; 0 if there is none
+	isSavedRun   bool // see FileOf
 }
 
 // Command is one command of a script.

@@ -22,6 +22,10 @@ func (f *File) OnEtcd() (*File, error) {
 	return p.file, nil
 }
 
+// continuesOnEtcd reports whether a command that continues the script, such as one in a try, starts from etcd's settings.
+// Up to release 1.8, none did.
+func (f *File) continuesOnEtcd() bool { return f.StartsFromEtcd && !f.Meanings.UpTo(Meanings18) }
+
 // configureEtcd gives etcd's values to the settings that no config line has named, if the script is on etcd's settings.
 func (p *fileParser) configureEtcd() {
 	if !p.file.StartsFromEtcd {

@@ -42,3 +42,46 @@ func TestAScriptStatesSomethingWithAnOutputOrACondition(t *testing.T) {
 		require.Equal(t, want, file.States(), last)
 	}
 }
+
+func TestARuleWithoutEffectFailsWhereverItIsWritten(t *testing.T) {
+	t.Parallel()
+	const lease, rule, add = " checkquorum=true read-only=lease-based", " without=read-majority", "\nadd-nodes 3 voters=(1,2,3)"
+	for text, want := range map[string][]int{
+		"config" + lease + rule + add:                       {2},
+		"config" + add + lease + rule:                       {3},
+		"config" + rule + add + lease:                       {3},
+		"config" + rule + "\nwith" + lease + add:            {4},
+		"config" + lease + add + "\nadd-nodes 1" + rule:     {4},
+		"config" + rule + add + "\nadd-nodes 1" + lease:     nil,
+		"config" + lease + add + rule + " read-only=safe\n": nil,
+	} {
+		file, err := script.Parse("glassraft 1\n" + text + "\n")
+		require.NoError(t, err)
+		var lines []int
+		for _, note := range file.Notes() {
+			require.True(t, note.Fails)
+			require.Contains(t, note.Text, "without=read-majority changes nothing")
+			lines = append(lines, note.Line)
+		}
+		require.Equal(t, want, lines, text)
+	}
+}
+
+func TestWhatRelease18StoredGetsNoNewFailures(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\nadd-nodes 3 voters=(1,2,3) checkquorum=true read-only=lease-based without=read-majority\n" +
+		"expect term >= 0 or $follower.up\nsay Choose.\ntry Who?\n  - S1 | term >= 0\n    crash 1\n  - S2\n    crash 2\n"
+	today, err := script.Parse(text)
+	require.NoError(t, err)
+	require.Len(t, today.Notes(), 3)
+	old, err := script.ParseAs(script.Meanings18, text)
+	require.NoError(t, err)
+	require.Empty(t, old.Notes())
+
+	r, err := script.NewRunner(today)
+	require.NoError(t, err)
+	r.Run()
+	saved, err := script.FileOf(r.History().Config(), r.History().Events())
+	require.NoError(t, err)
+	require.Empty(t, saved.Notes())
+}

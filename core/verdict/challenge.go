@@ -24,13 +24,36 @@ func Moves(c *challenge.Challenge) (moves []string, stated bool) {
 	return c.Solution, c.Solution != nil
 }
 
-// OfChallenge returns the failures of a challenge's own lines, such as a goal with a constant comparison. A result has
-// none, because its player isn't to blame for them.
-func OfChallenge(file *script.File) []Failure {
+// OfChallenge returns the failures of a challenge's own lines, such as a goal with a constant comparison, or a shortcut
+// that solves it. c is the challenge in file. A result has none, because its player isn't to blame for them.
+func OfChallenge(file *script.File, c *challenge.Challenge) []Failure {
 	if file.Result() != nil {
 		return nil
 	}
-	return OfCommands(file, nil)
+	list := OfCommands(file, nil)
+	for _, command := range file.Commands {
+		if moves, is := command.Action.(script.Moves); is && moves.Verb != solutionVerb {
+			if _, err := Replay(c, moves); err != nil {
+				list = append(list, Failure{Line: command.Line, Err: err})
+			}
+		}
+	}
+	return list
+}
+
+const solutionVerb = "solution"
+
+// Replay plays a challenge's solution or one of its shortcuts. It returns an error if a move isn't possible, or if a
+// shortcut solves the challenge.
+func Replay(c *challenge.Challenge, moves script.Moves) (*challenge.Attempt, error) {
+	a, err := c.Replay(moves.Lines)
+	switch {
+	case err != nil:
+		return a, fmt.Errorf("the %s fails at %w. Write one of the possible moves instead. If yours isn't among them, check that an allow line covers it, and that its message is in flight by then", moves.Verb, err)
+	case moves.Verb != solutionVerb && a.Verdict() == challenge.Solved:
+		return a, errors.New("the shortcut solves the challenge, but it is meant to fail; add a goal that it misses, or allow fewer moves")
+	}
+	return a, nil
 }
 
 // OfAttempt returns the verdict of an attempt that has played the Moves. moveErr is the error of a move that wasn't

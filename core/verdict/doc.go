@@ -7,5 +7,6 @@
 //	s := verdict.NewScript(runner, file, nil)
 //	failures := s.Failures(runner.Run().Differences)
 //
-// The package finds no violations itself; see package check. Read script.go, then search.go and challenge.go.
+// The package finds no violations itself; see package check. Read script.go, then search.go, lesson.go and
+// challenge.go.
 package verdict

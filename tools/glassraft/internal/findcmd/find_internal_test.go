@@ -237,11 +237,11 @@ func TestFindFrom(t *testing.T) {
 			require.Contains(t, errs, row.want)
 		})
 	}
-	f := findCommand{stdin: strings.NewReader(led), world: find.Usual(), from: "-", config: "seed=5"}
+	f := findCommand{stdin: strings.NewReader(led), world: find.Usual(), from: "-", config: "inflight=5"}
 	f.search.Runs = 1
 	require.NoError(t, f.prepareWorld(t.Context()))
 	require.NotEmpty(t, f.world.Begin)
-	require.Equal(t, " seed=5 check-steps=true prevote=true", f.world.Config.String())
+	require.Equal(t, " seed=3 check-steps=true prevote=true inflight=5", f.world.Config.String())
 }
 
 // Together, the shards must do the same runs as one search, and find the same.

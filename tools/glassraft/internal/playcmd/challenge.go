@@ -26,7 +26,7 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 	if err != nil {
 		return nil, err
 	}
-	if failure := p.printFailures(name, verdict.OfChallenge(parsed)); failure != nil {
+	if failure := p.printFailures(name, verdict.OfChallenge(parsed, c)); failure != nil {
 		return failure, nil
 	}
 	h, err := history.New(c.Config(), func() core.Observer { return check.New() })

@@ -31,7 +31,7 @@ type input struct {
 	options, commands string
 	machine           func() fsm.StateMachine // only Go tests accept one
 	condition         string                  // a script expects it, and a search looks for it
-	challenge         string                  // the lines that make the script a challenge
+	challenge         string                  // the lines that make the script a challenge or a lesson
 
 	stated      string                     // the command that states or expects what has gone wrong
 	expectation func(*clustertest.Cluster) // replaces stated in a Go test, if it must be declared in advance
@@ -131,7 +131,11 @@ func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
 	const (
 		noQuorum  = "propose-conf-change 1 v4 v5 v6 v7"
 		challenge = "challenge Elect S2.\nreach S2 leads | leader = S2\nallow campaign any\nallow deliver any\nsolution\n  campaign 2\n"
+		task      = "say Stop S2.\nreach S2 is down | not S2.up\n"
 	)
+	tryWith := func(option string) string {
+		return "say S1 leads.\ntry Who crashes?\n  - One | not S1.up\n    crash 1\n  - Two | " + option + "\nsay Nobody has.\nexpect up = 3\n"
+	}
 	solvedWith := func(lines string) string {
 		return strings.Replace(challenge, "solution", lines+"\nsolution", 1) + "  deliver 2>3\n  deliver 3>2\n"
 	}
@@ -181,6 +185,20 @@ func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
 		},
 		"a constant comparison in a goal":  {commands: "stabilize", challenge: solvedWith("keep it | term >= 0"), failure: "can never fail"},
 		"a constant comparison in a setup": {commands: "expect term >= 0", challenge: solvedWith(""), failure: "can never fail"},
+		"a shortcut that misses the goal":  {commands: "stabilize", challenge: solvedWith("shortcut\n  campaign 3")},
+		"a shortcut that can't be played":  {commands: "stabilize", challenge: solvedWith("shortcut\n  crash 3"), failure: "the shortcut fails at"},
+		"a shortcut that solves the challenge": {
+			commands: "stabilize", challenge: solvedWith("shortcut\n  campaign 2\n  deliver 2>3\n  deliver 3>2"), failure: "the shortcut solves the challenge",
+		},
+		"a right try":                       {commands: "stabilize", challenge: tryWith("not S2.up\n    crash 2")},
+		"a try with a false condition":      {commands: "stabilize", challenge: tryWith("S2.up\n    crash 2"), failure: `case.txt:12: option "Two": expectation does not hold`},
+		"a try with a command that fails":   {commands: "stabilize", challenge: tryWith("S2.up\n    crash 9"), failure: `option "Two": crash 9`},
+		"a constant comparison in a try":    {commands: "stabilize", challenge: tryWith("term >= 0\n    crash 2"), failure: "can never fail"},
+		"a right task":                      {commands: "stabilize", challenge: task + "solution\n  crash 2\nshortcut\n  crash 3\n"},
+		"a task with a wrong solution":      {commands: "stabilize", challenge: task + "solution\n  crash 3\n", failure: `the solution misses the goal "S2 is down"`},
+		"a task that a shortcut solves":     {commands: "stabilize", challenge: task + "shortcut\n  crash 2\n", failure: "the shortcut meets the goals"},
+		"a task that is solved in advance":  {commands: "crash 2", challenge: task, failure: "before the reader does anything"},
+		"a task before the end of a lesson": {commands: "stabilize", challenge: task + "say More.\n", failure: "must end the lesson"},
 		"a state machine without snapshots": {
 			machine: func() fsm.StateMachine { return &snapshotless{} }, commands: "propose 1 count", failure: "not written yet",
 		},

@@ -37,3 +37,11 @@ shortcut S3 campaigns
 		require.Contains(t, findings(t, good+strings.Replace(task, row.from, row.to, 1)), row.fault, name)
 	}
 }
+
+func TestATaskStartsFromEtcdsSettingsIfItsLessonDoes(t *testing.T) {
+	t.Parallel()
+	const lesson = "glassraft 1\nconfig etcd\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nsay Write quickly.\n" +
+		"reach S1 has it | S1.value(x) = 5\nsolution\n  link loss=0%\n  propose 1 set x 5\n  run for 15ms\n"
+	require.NotContains(t, findings(t, lesson), "the solution")
+	require.Contains(t, findings(t, strings.Replace(lesson, "config etcd\n", "", 1)), "the solution misses")
+}

@@ -40,17 +40,6 @@ func splitIntoParts(f *script.File) []Part {
 	return append(parts, Part{First: at + 1, Before: lines[at:]})
 }
 
-// OptionLines returns the number of the first line of each option of a try. command is the try's index.
-func OptionLines(f *script.File, command int) (numbers []int) {
-	first, end, _ := f.Span(command)
-	for i, line := range strings.Split(f.Text(), "\n")[first:end] {
-		if words := strings.Fields(line); len(words) > 0 && words[0] == "-" {
-			numbers = append(numbers, first+i+1)
-		}
-	}
-	return numbers
-}
-
 // Output is what the page shows below a command: its output, or the one that the script states.
 type Output struct {
 	Done    bool

@@ -34,7 +34,7 @@ func targetOf(at editor.Place) target {
 			continue
 		}
 		t.isTry = true
-		for _, line := range player.OptionLines(at.File, i) {
+		for _, line := range at.File.OptionLines(i) {
 			if line <= at.Line {
 				t.option++
 			}
