@@ -7,7 +7,7 @@ import (
 )
 
 // stripMarkup removes blank lines, Markdown code fences and emphasis, and a prefix (>, # or //) that begins every line.
-// It also converts Chinese punctuation and curly quotation marks to ASCII.
+// It also converts Chinese punctuation, typographic angle brackets and curly quotation marks to ASCII.
 func stripMarkup(text string) string {
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool {
 		fence := strings.Trim(strings.TrimRightFunc(line, unicode.IsLetter), spaces+">#/")
@@ -23,6 +23,7 @@ func stripMarkup(text string) string {
 	return strings.NewReplacer(
 		"`", "", "**", "",
 		"、", ",", "。", ".", "【", "[", "】", "]",
+		"⟨", "<", "⟩", ">", "\u2329", "<", "\u232a", ">", "\u3008", "<", "\u3009", ">",
 		"“", `"`, "”", `"`, "„", `"`, "‘", "'", "’", "'", "‚", "'",
 	).Replace(strings.Join(lines, "\n"))
 }

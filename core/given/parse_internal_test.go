@@ -3,6 +3,7 @@ package given
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -84,6 +85,28 @@ func TestFormsAreReadOrRefusedWithTheirCause(t *testing.T) {
 			require.NoError(t, err)
 			require.Equal(t, "[["+strings.ReplaceAll(fields[3], "/", "] [")+"]]", fmt.Sprintf("%d", q.Logs))
 		})
+	}
+}
+
+func TestAngleBracketsAreReadAsParentheses(t *testing.T) {
+	t.Parallel()
+	table, err := os.ReadFile("testdata/forms.tsv")
+	require.NoError(t, err)
+	texts := slices.Clone(spellings)
+	for line := range strings.Lines(string(table)) {
+		if text, err := strconv.Unquote(strings.Split(line, "\t")[1]); err == nil {
+			texts = append(texts, text)
+		}
+	}
+	angled := strings.NewReplacer("(", "<", ")", ">").Replace
+	for _, text := range texts {
+		if strings.Count(text, "(") != strings.Count(text, ")") { // A lone ")" marks an item of a list.
+			continue
+		}
+		want, wantErr := Parse(text, 0)
+		have, err := Parse(angled(text), 0)
+		require.Equal(t, want.Logs, have.Logs, text)
+		require.Equal(t, angled(fmt.Sprint(wantErr)), angled(fmt.Sprint(err)))
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 // span is a sequence of tokens. kinds has one byte per token, so that the parser can match patterns with ordinary
 // string functions. For example, the kinds of "S1: 12" are "w: n". A method's kinds parameter is a set of such bytes.
 type span struct {
-	kinds string // w for a word, n for a number, ? for a non-ASCII symbol, or else the character itself
+	kinds string // w for a word, n for a number, ? for a non-ASCII symbol, ( and ) for angle brackets, or else the character itself
 	texts []string
 }
 
@@ -43,7 +43,33 @@ func tokenize(text string) span {
 			last = kind
 		}
 	}
+	pairAngleBrackets(kinds)
 	return span{string(kinds), texts}
+}
+
+// pairAngleBrackets gives each pair of angle brackets on a line the kinds of parentheses. It leaves arrows and
+// comparisons alone, as in x<-3 and [1:x<3].
+func pairAngleBrackets(kinds []byte) {
+	var open []int // the positions of the unclosed brackets of any kind
+	endsWithAngle := func() bool { return len(open) > 0 && kinds[open[len(open)-1]] == '<' }
+	for i, kind := range kinds {
+		isOperator := isOneOf(string(kinds[i:min(i+2, len(kinds))]), "<- <= >=") || isOneOf(string(kinds[max(i-1, 0):i+1]), "-> =>")
+		switch {
+		case isOperator:
+		case kind == '\n':
+			open = nil
+		case strings.ContainsRune(opening+"<", rune(kind)):
+			open = append(open, i)
+		case kind == '>' && endsWithAngle():
+			kinds[open[len(open)-1]], kinds[i] = '(', ')'
+			open = open[:len(open)-1]
+		case strings.ContainsRune(closing, rune(kind)):
+			for endsWithAngle() {
+				open = open[:len(open)-1]
+			}
+			open = open[:max(len(open)-1, 0)]
+		}
+	}
 }
 
 func (s span) String() string               { return strings.Join(s.texts, "") }
