@@ -103,6 +103,7 @@ func TestAVoterThatDoesNotAnswerRemainsALearner(t *testing.T) {
 			l, learner := cluster(t, w, 1)[0], start(t, Config{ID: 9, Transport: w})
 			require.NoError(t, l.AddLearner(t.Context(), 9))
 			read(t, learner, "x")
+			time.Sleep(10 * ms) // The leader keeps its log until the learner has acknowledged the snapshot.
 			fallBehindTheLog(t, w, l, learner)
 			return l
 		},

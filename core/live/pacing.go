@@ -1,6 +1,10 @@
 package live
 
-import "glassraft/core"
+import (
+	"slices"
+
+	"glassraft/core"
+)
 
 // These constants limit a node's backlog: the committed entries that it has yet to apply.
 const (
@@ -28,6 +32,16 @@ func (l *loop) mustApplyFirst() bool {
 		return l.core.Applied() < l.resumeAt
 	}
 	return l.isBehind()
+}
+
+// paceAfter paces the node after it has accepted an append in spite of a backlog. A learner first takes catchUpBytes
+// without pacing. No write waits for it, so pacing would only leave its log behind the leader's, and writes would pause
+// after its promotion until it had closed that gap.
+func (l *loop) paceAfter(m inbound) {
+	l.bytesWhileBehind += m.bytes + entryOverhead*len(m.GetEntries())
+	if l.bytesWhileBehind > catchUpBytes || slices.Contains(l.core.Membership().Voters, l.config.ID) {
+		l.pace(len(m.GetEntries()))
+	}
 }
 
 // pace delays further appends in proportion to the number of entries just accepted. The delay is uncapped, because a
