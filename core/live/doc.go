@@ -61,15 +61,19 @@
 // # Reusing an ID
 //
 // If a new process starts under an old ID, as it does when a supervisor restarts it, it has forgotten its log and its
-// vote. The other nodes ignore it, and it stops with an error when one of them reaches it. Replace that member. Once
-// Leader has returned a leader on every initial member, no acknowledged write is lost this way.
+// vote. The other nodes ignore it, and it stops with an error when one of them reaches it. Replace that member.
 //
-// There is one exception. If a majority of the initial members start again and hear from no other node, they form a
-// new, empty cluster. That includes a sole initial member. The writes that they accept are lost when the old
-// cluster reaches them. So give Peers to a process only the first time that it starts, if you can.
+// A new cluster forms only after all its initial members have started and can reach each other. Until then, each node
+// logs the members that it is waiting for. So while the first process of one initial member survives, the others
+// can't form a second, empty cluster, and no acknowledged write is reported as missing.
 //
-// A member that starts after the first election doesn't vote until a leader has reached it. Until then, it doesn't
-// count towards the majority. This doesn't apply on a [Network], which refuses a reused ID in Start.
+// If all the initial members start again and hear from no other node, they do form a new, empty cluster. That includes
+// a sole initial member. The writes that they accept are lost when the old cluster reaches them. So give Peers to a
+// process only the first time that it starts, if you can.
+//
+// A [Network] refuses a reused ID in Start. A node whose Transport is a bare Network, without a wrapper, therefore
+// doesn't wait, and a majority of such nodes can form a cluster. Any other member that misses the first election may
+// be unable to vote until a leader has reached it.
 //
 // # Limits
 //

@@ -35,8 +35,8 @@ func TestNodesWithOtherPeersDoNotDeposeTheLeader(t *testing.T) {
 		first := start(t, Config{ID: 1, Peers: ids{1}, Transport: w, Logger: log.logger()})
 		write(t, first, "set x 1")
 		term := first.Status().Term
-		second := start(t, Config{ID: 2, Peers: ids{1, 2, 3}, Transport: w})
-		third := start(t, Config{ID: 3, Peers: ids{1, 2, 3}, Transport: w})
+		second := start(t, Config{ID: 2, Peers: ids{1, 2, 3}, Transport: &w.Network})
+		third := start(t, Config{ID: 3, Peers: ids{1, 2, 3}, Transport: &w.Network})
 		l, _ := roles(t, []*Node{second, third})
 		require.NoError(t, l.HandOver(t.Context())) // Their term is now higher.
 		time.Sleep(2 * time.Second)

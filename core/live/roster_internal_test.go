@@ -39,6 +39,15 @@ func startAgain(t *testing.T, n *Node) *Node {
 	return start(t, n.config)
 }
 
+// startWithoutWaiting starts a node that doesn't wait for the other initial members, like one of release 1.8. A test can
+// then start a member late, which shows that confirmation is safe by itself.
+func startWithoutWaiting(t *testing.T, c Config) *Node {
+	n := start(t, c)
+	defer freeze(n)()
+	n.roster.awaited = nil
+	return n
+}
+
 // freeze suspends a node, so that it doesn't notice when it is deposed.
 func freeze(n *Node) (thaw func()) {
 	n.mu.lock()
@@ -138,7 +147,7 @@ func TestALateMemberCountsOnlyOnceAMajorityKnowsIt(t *testing.T) {
 		c := Config{Peers: ids{1, 2, 3, 4, 5}, Transport: sockets{w}}
 		var nodes []*Node
 		for c.ID = 1; c.ID < 5; c.ID++ {
-			nodes = append(nodes, start(t, c))
+			nodes = append(nodes, startWithoutWaiting(t, c))
 		}
 		l, _ := roles(t, nodes)
 		write(t, l, "set x 1")
@@ -162,16 +171,16 @@ func TestAFirstLeaderThatNobodyHeardCommitsNothingWithANodeThatLostItsLog(t *tes
 			return isFromLeader || m.GetFrom() == 2 && m.GetType() == raftpb.MsgPreVote
 		})
 		c.ID = 1
-		stale := start(t, c)
+		stale := startWithoutWaiting(t, c)
 		c.ID = 2
-		second := start(t, c)
-		_, err := stale.WaitForLeader(t.Context())
+		second := startWithoutWaiting(t, c)
+		_, err := stale.WaitForLeader(within(t, 10*time.Second))
 		require.NoError(t, err)
 		thaw := freeze(stale)
 		time.Sleep(10 * time.Millisecond)
 		w.isolate(1)
 		c.ID = 3
-		victim := start(t, c)
+		victim := startWithoutWaiting(t, c)
 		l, _ := roles(t, []*Node{second, victim})
 		write(t, l, "set x 1")
 
@@ -232,7 +241,7 @@ func TestALateMemberVotesOnceItKnowsALeader(t *testing.T) {
 	for _, stopsLeader := range []bool{false, true} {
 		t.Run(fmt.Sprint("the leader stops: ", stopsLeader), func(t *testing.T) {
 			simulate(t, func(t *testing.T, w *faulty) {
-				c := Config{Peers: ids{1, 2, 3}, Transport: sockets{w}}
+				c := Config{Peers: ids{1, 2, 3}, Transport: &w.Network}
 				var nodes []*Node
 				for c.ID = 1; c.ID < 3; c.ID++ {
 					nodes = append(nodes, start(t, c))
@@ -242,6 +251,7 @@ func TestALateMemberVotesOnceItKnowsALeader(t *testing.T) {
 				if !stopsLeader {
 					require.NoError(t, f.Stop())
 				}
+				c.Transport = sockets{w}
 				late := start(t, c)
 				_, err := late.WaitForLeader(within(t, time.Second))
 				require.NoError(t, err)

@@ -59,7 +59,12 @@ func (l *loop) logRaftLines() {
 func (l *loop) warnIfLeaderless() {
 	_, hasLeader := l.Leader()
 	isOverdue := !hasLeader && l.now-l.leaderChangedAt > leaderlessMax
-	if voters := l.core.Membership().Voters; isOverdue && slices.Contains(voters, l.config.ID) {
+	switch voters := l.core.Membership().Voters; {
+	case !isOverdue:
+	case len(l.roster.awaited) > 0:
+		const message = "no leader: a new cluster forms only after all its initial members have started and can reach each other"
+		l.warn(warning{level: slog.LevelWarn, message: message}, "waiting_for", slices.Clone(l.roster.awaited))
+	case slices.Contains(voters, l.config.ID):
 		l.warn(warning{level: slog.LevelWarn, message: "no leader: a majority of the voters may be down or cut off, or this node was removed"}, "voters", voters)
 	}
 }
