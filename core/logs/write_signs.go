@@ -157,3 +157,18 @@ func (w *reportWriter) summariseClearedAlarms() (claims []Claim) {
 	}
 	return claims
 }
+
+// summariseTimedOutTransfers mentions each member's last leadership transfer that timed out. Even in a planned shutdown,
+// it explains why stopping took so long.
+func (w *reportWriter) summariseTimedOutTransfers() (claims []Claim) {
+	for _, m := range w.Cluster.Members {
+		switch start, failure := w.Cluster.TimedOutTransfer(m); {
+		case start != nil:
+			successor, took := w.Cluster.ByID[start.Peer], wording.FormatDuration(w.Cluster.TimeOf(failure)-start.At)
+			claims = append(claims, w.claim([]*fact.Fact{start, failure}, "%s tried to transfer leadership to %s, but the transfer timed out after %s.", m.Name, successor.Name, took))
+		case failure != nil:
+			claims = append(claims, w.claim([]*fact.Fact{failure}, "%s tried to transfer leadership, but the transfer timed out.", m.Name))
+		}
+	}
+	return claims
+}

@@ -47,6 +47,7 @@ func (w *reportWriter) writeSummary() {
 	add(w.summariseChanges()...)
 	add(w.summariseSnapshots()...)
 	add(w.summariseShutdown()...)
+	add(w.summariseTimedOutTransfers()...)
 	add(w.summariseRisks()...)
 	w.mentionUnexplained(add)
 	if len(w.out.Summary) == 0 {

@@ -42,6 +42,7 @@ const (
 	DatabaseFull      = "database-full"
 	DatabasePanic     = "database-panic"
 	EntriesDiscarded  = "wal-entries-discarded"
+	HandoverTimedOut  = "handover-timed-out"
 	LearnerNotReady   = "learner-not-ready"
 	LateHeartbeat     = "late-heartbeat"
 	MemberExists      = "member-exists"

@@ -4,8 +4,9 @@ import "slices"
 
 // These steps belong to several remedies.
 var (
-	checkMajority = Step{Text: "Check that a majority of the members are running and connected. Run `etcdctl endpoint status` with the endpoints of all members, and read the logs of the members that don't respond.", Docs: "op-guide/failures/#majority-failure", General: CheckMembers}
-	checkSpeed    = Step{Text: "Check the disks and the network if the cluster has a leader. Look at `etcd_disk_wal_fsync_duration_seconds` and `etcd_network_peer_round_trip_time_seconds`.", Docs: "metrics/#disk", General: "Check the disks and the network if the cluster has a leader."}
+	checkMajority  = Step{Text: "Check that a majority of the members are running and connected. Run `etcdctl endpoint status` with the endpoints of all members, and read the logs of the members that don't respond.", Docs: "op-guide/failures/#majority-failure", General: CheckMembers}
+	checkSpeed     = Step{Text: "Check the disks and the network if the cluster has a leader. Look at `etcd_disk_wal_fsync_duration_seconds` and `etcd_network_peer_round_trip_time_seconds`.", Docs: "metrics/#disk", General: "Check the disks and the network if the cluster has a leader."}
+	stopOneAtATime = Step{Text: "Stop one member at a time, while the others are healthy. A leader transfers leadership only to a member that it is connected to. If the transfer fails, the other members must wait for an election.", Docs: "op-guide/failures/#leader-failure", General: AsItIs}
 )
 
 // symptomRows match lines that show a problem but not its cause. They come last, so that a row for a more specific
@@ -41,6 +42,15 @@ var symptomRows = []Row{
 		},
 		Says:   "Reads on {member} waited too long for the leader: either there was no leader, or the leader or the network was slow.",
 		Remedy: []Step{checkMajority, checkSpeed},
+	},
+	{
+		ID: HandoverTimedOut, Label: "leader transfer timed out", Rank: Symptom,
+		Messages: []Message{{"3.1-3.7", "etcdserver: request timed out, leader transfer took too long"}},
+		Says:     "A leadership transfer timed out, because the chosen member did not take over in time.",
+		Remedy: []Step{
+			{Text: "Check that the chosen member was running, connected and up to date. Its log from the same minute shows why it did not take over.", General: AsItIs},
+			stopOneAtATime,
+		},
 	},
 	{
 		ID: "request-timed-out", Label: "request timed out", Rank: Symptom, Topic: availability, EndsWithLeader: true,
@@ -95,7 +105,7 @@ var symptomRows = []Row{
 		ID: "handover-failed", Label: "leadership transfer failed", Rank: Symptom,
 		Messages: []Message{{"3.4-3.7", "leadership transfer failed"}, {"3.1-3.4", "failed to transfer leadership"}},
 		Says:     "{member} could not transfer leadership before stopping.",
-		Remedy:   []Step{{Text: "Stop one member at a time, while the others are healthy. A leader transfers leadership only to a member that it is connected to. If the transfer fails, the other members must wait for an election.", Docs: "op-guide/failures/#leader-failure", General: AsItIs}},
+		Remedy:   []Step{stopOneAtATime},
 	},
 	{
 		ID: "stopping", Label: "member stopping", Rank: Symptom, EndsWithLeader: true,
