@@ -48,6 +48,9 @@ func (c *Cluster) ask(request core.Event) fsm.Response {
 	if result.Outcome != core.Answered || isInvalid {
 		c.fatalf("%v: %v%s", request, result, c.whyDropped(request, result))
 	}
+	if result.Response.Status == fsm.StatusError {
+		c.verdict.SeeRejection()
+	}
 	return result.Response
 }
 

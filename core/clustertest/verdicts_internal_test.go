@@ -12,6 +12,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 // picky rejects every write, and panics if it is asked for any key but a.
@@ -271,4 +272,13 @@ func TestAnIntendedMalformedRequestIsSentWithPlay(t *testing.T) {
 	c.Play("propose 1 sett")
 	c.Play("stabilize")
 	c.Play("expect S1.answer != ok")
+}
+
+func TestARejectionThatWriteHasReturnedPassesWithANote(t *testing.T) {
+	t.Parallel()
+	output, failed := suite.Rehearse(t, func(t testing.TB) {
+		require.Equal(t, fsm.StatusError, NewOf(t, 3, Machine{New: newPicky}).Write(1, "bogus").Status)
+	})
+	require.False(t, failed, output)
+	require.Contains(t, output, `note: the state machine rejected every request that could change it, such as "bogus"`)
 }

@@ -92,8 +92,7 @@ func (d *depth) observe(r *Run) {
 			}
 			d.commit = max(d.commit, fx.After.Commit)
 		case core.Applied:
-			isRequest := fx.Entry.GetType() == raftpb.EntryNormal && len(fx.Entry.GetData()) > 0
-			if isRequest && fx.Err == nil && fx.Response.Status != fsm.StatusError {
+			if isAcceptedRequest(fx) {
 				d.reach(requestApplied, true)
 				d.nodes[fx.Node].hasState = true
 			}
@@ -127,6 +126,11 @@ func (d *depth) observe(r *Run) {
 			d.reach(writesLost, !fx.Operation.Apply)
 		}
 	}
+}
+
+func isAcceptedRequest(fx core.Applied) bool {
+	isRequest := fx.Entry.GetType() == raftpb.EntryNormal && len(fx.Entry.GetData()) > 0
+	return isRequest && fx.Err == nil && fx.Response.Status != fsm.StatusError
 }
 
 func (d *depth) observeElection(leader *core.Node) {

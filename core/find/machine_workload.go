@@ -31,6 +31,9 @@ func (w World) exerciseMachine(t T, c script.Condition, searched Result) (snapsh
 		return false, err
 	}
 	t.Logf("%s on a single node", english.Count(len(mix.inputs), "request"))
+	for _, rejection := range mix.run.machine.AlwaysRejected() {
+		t.Logf("note: the state machine always rejected %v", rejection)
+	}
 	checker, err := mix.checkSequences(t, c, max(searched.Runs, sequencesMin))
 	if err != nil {
 		return false, err

@@ -4,15 +4,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
-	"glassraft/core/internal/machine"
 	"glassraft/core/internal/pagelink"
 	"glassraft/core/say/english"
 	"glassraft/core/script"
+	"glassraft/core/verdict"
 	"glassraft/fsm"
 )
 
@@ -41,7 +40,9 @@ type T interface {
 //
 //   - The world is invalid, runs is less than 1, or the test's context ends before the search does.
 //   - The condition has a constant comparison, or uses a value(KEY) that the state machine can't supply.
-//   - The state machine rejects every request, or a request in Requests or Begin is malformed for the built-in store.
+//   - The state machine rejects every entry of Requests or, without Requests, every request.
+//   - A request in Requests or Begin is malformed for the built-in store.
+//   - No run accepted a request, although the world sends some.
 //   - World.Machine is not set, although State, Model or Retries is.
 //   - The condition is about safety, snapshots of the same index differ, and World.State is not set.
 //   - The condition has violated(P), and the world doesn't check the property P at all. The error names the field to
@@ -96,24 +97,21 @@ func Never(t T, w World, runs int, condition string) {
 // single node, or else for a panic, or else if too little was checked. It reports whether the runs' coverage is relevant.
 func (w World) reportOtherFailure(t T, result Result, c script.Condition, failures *failedRuns) (coverageMatters bool) {
 	t.Helper()
-	unchecked := result.Verdict(c)
+	summary := result.summary(c)
 	if w.Machine != nil {
 		differ, err := w.exerciseMachine(t, c, result)
 		if err != nil {
 			t.Errorf("%v", err)
 			return false
 		}
-		if differ && c.AboutSafety() {
-			unchecked = machine.ErrNeedsState
-		}
+		_, isKV := w.Machine().(*fsm.KV)
+		summary.SnapshotsDiffer = summary.SnapshotsDiffer || differ
 		// This comes after the search, because a faulty Apply or Restore violates Exactly Once even without retries.
-		if _, isKV := w.Machine().(*fsm.KV); !isKV && !w.Retries && slices.Contains(c.Properties(), check.ExactlyOnce) {
-			unchecked = errors.New("violated(Exactly Once) can't be checked: " + machine.NeedsRetries)
-		}
+		summary.LacksRetries = !isKV && !w.Retries
 	}
 	if orPanic, panicsCount := OrPanic(c); panicsCount && result.Panicked.Seed != 0 {
 		w.reportFound(t, result.Panicked, orPanic, failures)
-	} else if unchecked != nil {
+	} else if unchecked := verdict.OfRandom(c, summary); unchecked != nil {
 		t.Errorf("%v: %v", c, unchecked)
 	}
 	return true
@@ -136,7 +134,10 @@ func (w World) logResult(t T, result Result, c script.Condition) {
 	}
 	for _, gap := range append(gaps, result.RecoveryGaps()...) {
 		if w.Retries && gap.Reason == gapReasons[checksOwnMachine] {
-			gap.Reason = "Linearizability was not checked, and retries only for getting the same answer"
+			gap.Reason = "Linearizability was not checked"
+			if w.State == nil {
+				gap.Reason += ", and retries only for their effect on the answers"
+			}
 		}
 		t.Logf("note: %v", gap)
 	}

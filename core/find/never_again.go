@@ -35,8 +35,9 @@ import (
 //   - World.Machine is not set, although State, Model or Retries is.
 //   - The script may be about a wrong answer, but no request reaches the state machine.
 //   - The state machine's Snapshot fails after every request.
-//   - World.Model can't judge an answer, or the state machine rejects every request. If it rejects only some, the first
-//     is logged, because rejecting it may be the fix.
+//   - World.Model can't judge an answer, or the state machine rejects every request.
+//   - The state machine rejects a request that is neither in World.Requests nor a key-value command, as it would after a
+//     command was renamed. Of the other rejections, the first is logged, because rejecting a request may be the fix.
 //
 // As under "glassraft play", the script also fails for a violation, a panic or a malformed request that it doesn't expect.
 func NeverAgain(t T, w World, text string) {
@@ -69,15 +70,12 @@ func NeverAgain(t T, w World, text string) {
 		// The scripts that Never prints omit check-steps if the bug shows without it.
 		file.Config.CheckSteps = file.Config.CheckSteps || w.Config.CheckSteps
 	}
-	properties = slices.DeleteFunc(properties, func(p check.Property) bool {
-		phrase, has := machineFailurePhrases[p]
-		return has && strings.Contains(text, phrase)
-	})
 	if stated.Stated() && strings.Contains(text, strings.TrimSpace(titleLine(stated))) {
 		if skipped := removeImpossibleCommands(w.machine(), file); skipped != nil {
 			t.Logf("note: the run no longer goes as in the script, so impossible commands were skipped, first %v", skipped)
 		}
 	}
+	listed := w.Requests
 	w.Requests = nil // Check all of the script's requests against the model, even those that aren't in Requests.
 	r, reached, err := playUntilGoal(w.machine(), file, When(c), triesFinal)
 	switch {
@@ -89,7 +87,8 @@ func NeverAgain(t T, w World, text string) {
 		t.Errorf("%v%s", err, onNewLines(stack.In(err)))
 		return
 	}
-	if err := cmp.Or(w.checkShowsBug(r, text, c, properties), r.checkJudged(), w.checkScript(&whole)); err != nil {
+	unchecked := verdict.OfRegression(verdict.Regression{File: &whole, Condition: c, Expected: properties}, r.conditionInput(&query{}, false), r.machine)
+	if err := cmp.Or(unchecked, r.checkJudged(), w.checkScript(&whole, listed)); err != nil {
 		t.Errorf("%v", err)
 		return
 	}
@@ -99,36 +98,14 @@ func NeverAgain(t T, w World, text string) {
 	for _, gap := range append(played.Gaps(), played.RecoveryGaps()...) {
 		t.Logf("note: %s", gap.Reason)
 	}
-	if request, response, found := r.machine.FirstRejected(); found {
-		t.Logf("note: the state machine rejected the request %q with %v", request, response)
+	if rejections := r.machine.Rejections(); len(rejections) > 0 {
+		t.Logf("note: the state machine rejected the request %v", rejections[0])
 	}
-}
-
-// checkShowsBug returns an error if the run of a script lacks a check that could show its bug. text is the script, c is
-// its condition, and expected holds the properties that its last lines name.
-func (w World) checkShowsBug(r *Run, text string, c script.Condition, expected []check.Property) error {
-	mayBeAboutModel := slices.Contains(expected, check.Linearizability) || len(expected) == 0 && c.AboutSafety()
-	switch {
-	case r.Cluster.Events() == 0:
-		return errors.New("the script has no events to play")
-	case mayBeAboutModel && r.machine.JudgesAnswers() && len(r.machine.Inputs()) == 0:
-		return errors.New("no request reached the state machine, so World.Model judged nothing: send one to a leader and stabilize, or remove Model")
-	case w.lacksRetries(r, expected):
-		return errors.New("the script's bug shows in a retried request, which is not checked: set World.Retries")
-	case w.Machine != nil && w.State == nil && strings.Contains(text, statePhrase):
-		return errors.New("the script's bug shows in the replicas' states, which are not compared: set World.State")
-	}
-	for _, p := range expected {
-		if err := r.conditionInput(&query{}, false).CheckProperty(p); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // checkScript plays a script with all its expect commands, and returns its first failure. Commands that fail don't count,
-// because those that describe a bug must fail once it is fixed.
-func (w World) checkScript(file *script.File) error {
+// because those that describe a bug must fail once it is fixed. listed holds the user's World.Requests.
+func (w World) checkScript(file *script.File, listed []string) error {
 	h, err := history.NewOf(file.Config, w.Machine, func() core.Observer { return check.New() })
 	if err != nil {
 		return err
@@ -136,7 +113,7 @@ func (w World) checkScript(file *script.File) error {
 	runner := newSilentRunner(h, file)
 	judged := verdict.NewScript(runner, file, w.machine())
 	runner.Run()
-	failures := judged.Failures(nil)
+	failures := append(judged.Failures(nil), judged.UnknownRequests(listed)...)
 	if len(failures) == 0 {
 		return nil
 	}
@@ -145,14 +122,6 @@ func (w World) checkScript(file *script.File) error {
 		text += machineAdvice
 	}
 	return errors.New(strings.TrimSpace(text))
-}
-
-// lacksRetries reports whether a script's run has a retry, and expects a violation that only World.Retries would find
-// in it. Retries at the built-in store are always checked.
-func (w World) lacksRetries(r *Run, expected []check.Property) bool {
-	isAboutAnswers := slices.Contains(expected, check.ExactlyOnce) || slices.Contains(expected, check.Linearizability)
-	checksRetries := w.Machine == nil || w.Retries || r.Checker.JudgesAnswers()
-	return isAboutAnswers && !checksRetries && r.machine.HasRepeatedRequest()
 }
 
 // removeImpossibleCommands removes the commands that fail because the run goes differently than when the script was
@@ -175,16 +144,6 @@ func removeImpossibleCommands(spec *machine.Spec, file *script.File) (first erro
 	file.Commands = possible
 	return first
 }
-
-// machineFailurePhrases are in the say lines of the scripts that Never prints for a failure of Get or Apply. Such a
-// script expects a violation of the phrase's property, but needs neither Model nor Retries to show it.
-var machineFailurePhrases = map[check.Property]string{
-	check.Linearizability: "the state machine panicked in Get",
-	check.ExactlyOnce:     "cannot apply entry",
-}
-
-// statePhrase is in the say line of a script that Never prints for a bug that only World.State has shown.
-const statePhrase = " has the state "
 
 // unindented removes the indentation of a text's first line from all lines, because go test indents what it prints.
 func unindented(text string) string {

@@ -220,6 +220,7 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	var covered runCoverage
 	var last *Run
 	var known knownfault.Fault // the known fault that ended the run, if any
+	var hidesGoal bool         // that fault left a chosen cluster stuck, and a goal was reached
 	left, skips := len(s.Goals), s.World.skipsKnownFaults()
 	waits := make([]bool, len(s.Goals)) // for each goal, whether it waits for the recovery check
 	checkGoals := func(r *Run, waiting bool) {
@@ -232,7 +233,7 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 		if skips {
 			known = r.knownFault()
 		} else if s.World.skipsStuckRun(r) {
-			known = knownfault.Fault(r.stuck().Fault)
+			known, hidesGoal = knownfault.Fault(r.stuck().Fault), len(reached) > 0
 		}
 		if known != "" {
 			return // A goal that is reached because of a known fault doesn't count.
@@ -273,7 +274,11 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	}
 	o.coverage = covered.coverage()
 	s.World.addGaps(o.coverage, last)
+	s.World.addRequests(o.coverage, last)
 	addRecoveryGap(o.coverage, last)
+	if hidesGoal {
+		o.coverage[stuckPrefix+known.CoverageKey()] = 1
+	}
 	if known != "" {
 		o.coverage[known.CoverageKey()] = 1
 	} else {

@@ -9,9 +9,10 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/internal/machine"
+	"glassraft/core/find/internal/knownfault"
 	"glassraft/core/script"
 	"glassraft/core/verdict"
+	"glassraft/fsm"
 )
 
 // A search that finds nothing passes only if the condition could have held. This file collects what package verdict
@@ -133,18 +134,77 @@ func sumOf(gaps []Gap) (sum Gap) {
 	return sum
 }
 
-// Verdict is for a search whose goal When(c) was not reached. It returns an error if the test must fail anyway: if none
-// of the runs could be judged, or if the condition is about safety and the replicas' states couldn't be compared.
-func (r Result) Verdict(c script.Condition) error {
-	if r.Coverage[machineSnapshotsDiffer] > 0 && c.AboutSafety() {
-		return machine.ErrNeedsState
+// These keys of Coverage count runs for the verdict. Searches that release 1.8 or earlier saved lack them, and so keep
+// their verdicts.
+const (
+	requestsSent     = "requests sent"
+	requestsAccepted = "requests accepted"
+	stuckPrefix      = "own-cluster " // followed by the key of a known fault that left a chosen cluster stuck
+)
+
+// addRequests adds to a finished run's coverage whether it had requests to send, and whether it accepted one.
+func (w World) addRequests(c Coverage, r *Run) {
+	if r.hasSentRequest || len(w.Requests) > 0 || len(r.Cluster.Clients()) > 0 {
+		c[requestsSent] = 1
 	}
+	if r.hasAcceptedRequest {
+		c[requestsAccepted] = 1
+	}
+}
+
+// observeRequests records whether the latest event sent a request, or accepted a write or a read.
+func (r *Run) observeRequests() {
+	if r.hasAcceptedRequest {
+		return
+	}
+	r.hasSentRequest = r.hasSentRequest || r.Event.Kind() == core.KindPropose || r.Event.Kind() == core.KindRead
+	r.hasAcceptedRequest = slices.ContainsFunc(r.Effects, func(fx core.Effect) bool {
+		switch fx := fx.(type) {
+		case core.Applied:
+			return isAcceptedRequest(fx)
+		case core.RequestDone:
+			return fx.Result.Outcome == core.Answered && isReadResponse(fx.Result.Response)
+		}
+		return false
+	})
+}
+
+// isReadResponse tells the response to a read from that to a membership change, which is also answered.
+func isReadResponse(r fsm.Response) bool {
+	return r.Status == fsm.StatusValue || r.Status == fsm.StatusNotFound
+}
+
+// Verdict is for a search whose goal When(c) was not reached. It returns an error if the test must fail anyway: if none
+// of the runs could be judged, if none accepted a request although the world sends some, or if the condition is about
+// safety and the replicas' states couldn't be compared.
+func (r Result) Verdict(c script.Condition) error { return verdict.OfRandom(c, r.summary(c)) }
+
+func (r Result) summary(c script.Condition) verdict.Random {
 	gaps := r.unjudgedByReason(c)
 	for _, fault := range r.KnownFaults() {
 		gaps = append(gaps, Gap{fault.Runs, fault.String() + "; do more runs"})
 	}
 	unjudged := sumOf(gaps)
-	return verdict.OfSearch(r.Runs, unjudged.Runs, unjudged.Reason)
+	appliedKey := depthPrefix + situations[requestApplied].key // The runs of earlier releases have only this key.
+	return verdict.Random{
+		Runs: r.Runs, Unjudged: unjudged.Runs, Reason: unjudged.Reason,
+		SendsRequests:   r.Coverage[requestsSent] > 0,
+		AcceptsRequest:  r.Coverage[requestsAccepted]+r.Coverage[appliedKey] > 0,
+		SnapshotsDiffer: r.Coverage[machineSnapshotsDiffer] > 0,
+	}
+}
+
+// ClusterVerdict adds to Verdict if the subject of the search is the cluster itself, as in "glassraft find". It returns an
+// error if you chose the cluster, and the search skipped a run that a known liveness bug had left stuck; see
+// World.SkipKnownFaults.
+func (r Result) ClusterVerdict(c script.Condition) error {
+	var stuck []string
+	for _, fault := range knownfault.All() {
+		if r.Coverage[stuckPrefix+fault.CoverageKey()] > 0 {
+			stuck = append(stuck, string(fault))
+		}
+	}
+	return verdict.OfOwnCluster(c, stuck)
 }
 
 // Verdict is like Result.Verdict, for an exhaustive search without a Witness.

@@ -96,16 +96,54 @@ func TestTheScriptOfAPanicInGetNeedsNoModel(t *testing.T) {
 	find.NeverAgain(t, w, text)
 }
 
-// Rejecting a request may be the fix for a bug, so it fails the test only if no other request is accepted.
-func TestNeverAgainNotesTheFirstRejectedRequest(t *testing.T) {
+// Rejecting a request may be the fix for a bug, but the request may also have been renamed.
+func TestNeverAgainAcceptsOnlyRejectionsThatAreListedOrStated(t *testing.T) {
 	t.Parallel()
 	w, test := find.World{Machine: func() fsm.StateMachine { return struct{ *fsm.KV }{fsm.NewKV()} }}, &listener{T: t}
 	find.NeverAgain(test, w, proposals("set a 1"))
 	require.NotContains(t, test.logs, "rejected")
-	find.NeverAgain(test, w, proposals("set a 1", "lock a", "lock b"))
+
+	text := proposals("set a 1", "@a/1 lock a", "lock b")
+	require.Contains(t, againErrors(t, w, text), `rejected "@a/1 lock a"`)
+	require.Contains(t, againErrors(t, w, text+"expect S1.answer != ok\nstabilize\n"), `rejected "@a/1 lock a"`)
+	w.Requests = []string{"lock a"}
+	require.Contains(t, againErrors(t, w, text), `rejected "lock b"`)
+	require.Empty(t, againErrors(t, w, text+"expect S1.answer != ok\nstabilize\n"))
+	w.Requests = []string{"lock a", "lock b"}
+	find.NeverAgain(test, w, text)
 	require.Empty(t, test.errors)
-	require.Contains(t, test.logs, `note: the state machine rejected the request "lock a"`)
+	require.Contains(t, test.logs, `note: the state machine rejected the request "@a/1 lock a"`)
 	require.Contains(t, againErrors(t, w, proposals("get a", "lock a")), "rejected every request")
+}
+
+func TestNeverJudgesTheListedRequestsApartFromThoseOfTheClients(t *testing.T) {
+	t.Parallel()
+	w := find.Usual()
+	w.Machine, w.Requests = func() fsm.StateMachine { return &store{KV: fsm.NewKV()} }, []string{"increment"}
+	require.Regexp(t, `rejected every request .*"increment"`, never(t, w, failure).errors)
+	w.Requests = []string{"increment", "set x 1"}
+	test := never(t, w, failure)
+	require.Empty(t, test.errors)
+	require.Contains(t, test.logs, `note: the state machine always rejected "increment"`)
+}
+
+func TestOnlyASayLineTellsNeverAgainWhatFoundTheBug(t *testing.T) {
+	t.Parallel()
+	find.NeverAgain(t, lockWorld(""), proposals("lock a", "lock Ohio has the state fair"))
+}
+
+func TestNeverFailsIfNoRunAcceptedARequest(t *testing.T) {
+	t.Parallel()
+	w := find.Usual()
+	w.Events = 5
+	require.Contains(t, never(t, w, failure).errors, "no run accepted a request")
+	w.Clients, w.Surprises = 0, nil
+	require.Empty(t, never(t, w, failure).errors, "this world sends none")
+
+	w = find.Usual()
+	calm(&w)
+	w.Client.Reads = 1000
+	find.Never(t, w, 1, failure)
 }
 
 func TestAForgottenMachineFailsTheTest(t *testing.T) {
@@ -141,7 +179,7 @@ func TestNeverPointsToRequestsIfEveryRequestWasRejected(t *testing.T) {
 func TestNeverCountsTheRunsThatItCouldNotJudge(t *testing.T) {
 	t.Parallel()
 	w, test := find.Usual(), &listener{T: t}
-	w.Events = 5
+	w.Events = 100
 	find.Never(test, w, 20, "S5.term > 1000") // Only some runs have five nodes.
 	require.Empty(t, test.errors)
 	require.Regexp(t, `note: in \d+ runs, the condition couldn't be judged: there is no S5`, test.logs)

@@ -79,8 +79,9 @@ type World struct {
 	//     which of them took effect. The model is then skipped for the rest of the run.
 	Model porcupine.Model
 	// Retries sends Requests in sessions, such as "@u1/3 request" (see fsm.Sessions), and sends some of them again. A
-	// retry must get the same answer as the first attempt, and is not passed to Model. As with Model, the machines get
-	// no other requests.
+	// retry must get the same answer as the first attempt, and is not passed to Model. Nor may it take effect: after the
+	// next new request, the answers and State must equal those of a machine that got no retries. So State may include
+	// the applied index, but not a count of the retries. As with Model, the machines get no other requests.
 	Retries bool
 
 	// SkipKnownFaults makes a search ignore failures that are caused by known bugs in etcd/raft
@@ -89,7 +90,8 @@ type World struct {
 	//
 	// If you choose the cluster yourself, only the known liveness bugs are skipped. You do so by setting Begin or
 	// Options, changing Config.Options, naming an option in Fixed, or setting Nodes to 2. The search then doesn't turn
-	// on PreVote or AsyncStorageWrites, which have known bugs, unless SeekKnownFaults is set.
+	// on PreVote or AsyncStorageWrites, which have known bugs, unless SeekKnownFaults is set. Result.ClusterVerdict names
+	// the liveness bugs that it skipped.
 	SkipKnownFaults bool
 	// SeekKnownFaults steers half to three quarters of the runs towards one of the known bugs, which are otherwise
 	// rare. No other faults are injected while a run is being steered. Liveness bugs are sought only with Vary. If a

@@ -22,26 +22,55 @@ type requestLog struct {
 	isReplay        bool // the current command only repeats earlier requests
 }
 
+// malformedRequest is a request that is not a key-value command. That is a mistake only if the store receives it.
 type malformedRequest struct {
-	handle core.HandleID
-	err    LineError
+	handle  core.HandleID
+	line    int
+	text    string
+	isStore bool // the run's state machine is the key-value store
 }
 
-// CheckRequest returns an error if the key-value store can't parse a request.
+// RequestError means that the key-value store can't parse a request.
+type RequestError struct {
+	Request string
+	Err     error
+}
+
+func (e RequestError) Error() string {
+	return fmt.Sprintf("the request %q is invalid: %v", syntax.Clip(e.Request), e.Err)
+}
+
+func (e RequestError) Unwrap() error { return e.Err }
+
+// CheckRequest returns a RequestError if the key-value store can't parse a request.
 func CheckRequest(request string) error {
 	if err := view.CheckRequest(request); err != nil {
-		return fmt.Errorf("the request %q is invalid: %w", syntax.Clip(request), err)
+		return RequestError{request, err}
 	}
 	return nil
 }
 
 // Malformed returns an error for each request so far that the key-value store can't parse, unless the script has stated
-// its response. It needs RecordProblems.
+// its response or the run has another state machine. It needs RecordProblems.
 func (r *Runner) Malformed() (list []LineError) {
+	const format = "%w\n  Correct the request. If you want it to be rejected, let it finish and then add: expect %v.answer != ok"
 	for _, m := range r.problems.requests.malformed {
-		list = append(list, m.err)
+		if m.isStore {
+			list = append(list, LineError{m.line, fmt.Errorf(format, CheckRequest(m.text), m.handle.Node)})
+		}
 	}
 	return list
+}
+
+// UnstatedLine returns the first line that proposes a request without stating its rejection. It finds only requests that
+// are not key-value commands. It needs RecordProblems.
+func (r *Runner) UnstatedLine(request string) (line int, found bool) {
+	for _, m := range r.problems.requests.malformed {
+		if m.text == request {
+			return m.line, true
+		}
+	}
+	return 0, false
 }
 
 // StatesRejection reports whether the script has stated that a request was rejected. It needs RecordProblems.
@@ -51,13 +80,9 @@ func (r *Runner) StatesRejection() bool { return r.problems.requests.statesRejec
 func (r *Runner) recordMalformedRequest() {
 	log := &r.problems.requests
 	e, isProposal := r.history.Event(r.history.At()).(core.Propose)
-	if !isProposal || log.isReplay || !r.checker().JudgesAnswers() {
-		return
-	}
-	if err := CheckRequest(e.Request); err != nil {
-		err = fmt.Errorf("%w\n  Correct the request. If you want it to be rejected, let it finish and then add: expect %v.answer != ok", err, e.Node)
+	if isProposal && !log.isReplay && view.CheckRequest(e.Request) != nil {
 		handle := r.cluster().Nodes()[e.Node-1].Asked()
-		log.malformed = append(log.malformed, malformedRequest{handle.ID, LineError{r.problems.line, err}})
+		log.malformed = append(log.malformed, malformedRequest{handle.ID, r.problems.line, e.Request, r.checker().JudgesAnswers()})
 	}
 }
 

@@ -16,6 +16,9 @@ import (
 // ErrOutput is the failure of a command whose output differs from the one in the script.
 var ErrOutput = errors.New("the output differs")
 
+// ErrStepChecksEnded is the failure of a run that asks for the checks of single steps, and ends them with an injected bug.
+var ErrStepChecksEnded = errors.New(condition.StepChecksEnded + "; remove that option, or check-steps")
+
 // Failure is a reason why a script doesn't pass.
 type Failure struct {
 	Line   int    // 0 if it concerns the whole run, or a command that isn't in the script
@@ -43,6 +46,8 @@ type Script struct {
 	file     *script.File
 	machine  *machine.Checker // nil unless the run has a user's own state machine
 	expected []func(script.Problem) bool
+
+	hasSeenRejection bool
 }
 
 // NewScript starts to judge the run of a file's runner, which must not have done any events. spec is nil for a built-in
@@ -61,6 +66,10 @@ func (s *Script) Machine() *machine.Checker { return s.machine }
 
 // Expect accepts the problems that match, in addition to those that the script expects.
 func (s *Script) Expect(matches func(script.Problem) bool) { s.expected = append(s.expected, matches) }
+
+// SeeRejection records that a Go test has received a rejection. That counts like a rejection that a script states, because
+// the test can check it in Go.
+func (s *Script) SeeRejection() { s.hasSeenRejection = true }
 
 // Unexpected returns the violations and panics so far that are neither expected nor in an expected output.
 func (s *Script) Unexpected() []script.Problem {
@@ -104,12 +113,12 @@ func (s *Script) checkComplete() error {
 	checker := s.checker()
 	isSafe := len(checker.Violations()) == 0
 	switch rejected := s.machine.CheckAccepted(); {
-	case rejected != nil && !s.runner.StatesRejection():
+	case rejected != nil && !s.runner.StatesRejection() && !s.hasSeenRejection:
 		return fmt.Errorf("nothing was tested: %w; send a request that it accepts, or state the response, as in: expect S1.answer != ok", rejected)
 	case s.machine.SnapshotsDiffer():
 		return machine.ErrNeedsState
 	case s.file.Config.CheckSteps && checker.Mistakes() > 0 && isSafe:
-		return errors.New(condition.StepChecksEnded + "; remove that option, or check-steps")
+		return ErrStepChecksEnded
 	}
 	return cmp.Or(s.machine.CheckJudged(), s.machine.CheckSnapshotted())
 }

@@ -1,9 +1,13 @@
 package verdict
 
 import (
+	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/internal/machine"
 	"glassraft/core/script"
 )
@@ -36,6 +40,41 @@ func OfRun(c script.Condition, cluster *core.Cluster, m *machine.Checker) error 
 func OfSearch(runs, unjudged int, reason string) error {
 	if unjudged > 0 && unjudged >= runs {
 		return fmt.Errorf("no run could be judged: %s", reason)
+	}
+	return nil
+}
+
+// Random describes a search of random runs that has found nothing.
+type Random struct {
+	Runs, Unjudged int
+	Reason         string // why one of the runs couldn't be judged
+
+	SendsRequests, AcceptsRequest bool // in at least one run
+	SnapshotsDiffer               bool // in at least one run, and there is no State to compare instead
+	LacksRetries                  bool // the user's own state machine got no retries
+}
+
+// OfRandom is like OfSearch, but also returns an error if the runs left out what the condition is about, or if they
+// accepted none of their requests.
+func OfRandom(c script.Condition, s Random) error {
+	switch err := OfSearch(s.Runs, s.Unjudged, s.Reason); {
+	case s.LacksRetries && slices.Contains(c.Properties(), check.ExactlyOnce):
+		return errors.New("violated(Exactly Once) can't be checked: " + machine.NeedsRetries)
+	case s.SnapshotsDiffer && c.AboutSafety():
+		return machine.ErrNeedsState
+	case err == nil && s.SendsRequests && !s.AcceptsRequest:
+		return errors.New("no run accepted a request, so next to nothing was tested; allow more events or runs, or fewer faults")
+	default:
+		return err
+	}
+}
+
+// OfOwnCluster is for a search that has found nothing, and whose subject is the user's cluster rather than a state machine
+// or a fork of etcd/raft. stuck names the known bugs that left the cluster stuck in the runs that the search skipped. Such
+// a bug is no excuse there.
+func OfOwnCluster(c script.Condition, stuck []string) error {
+	if len(stuck) > 0 && c.AboutRecovery() {
+		return fmt.Errorf("a known bug in etcd/raft left your cluster stuck: %s", strings.Join(stuck, "; "))
 	}
 	return nil
 }

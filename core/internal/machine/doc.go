@@ -10,10 +10,12 @@
 //   - The reference is a machine outside the cluster that applies the whole log, and never restores a snapshot.
 //   - A twin is a machine outside the cluster that has restored a snapshot of the reference. An experiment gives a
 //     request to the reference and the twins, and compares them.
+//   - The skipper is like the reference, but doesn't get the retries.
 //   - The model is the user's sequential specification, a porcupine.Model. To judge an answer is to check it against
 //     the model or, for a retry, against the first answer.
 //
-// checker.go observes the run, and twins.go does the experiments. model.go judges the answers, and requests.go adds
-// sessions and retries to the run's requests. suspects.go screens sequences of requests quickly, without a cluster.
-// finding.go reports a fault, and gaps.go what was not checked.
+// checker.go observes the run, twins.go does the experiments, and retries.go compares the skipper. model.go judges the
+// answers, and requests.go adds sessions and retries to the run's requests. suspects.go screens sequences of requests
+// quickly, without a cluster. finding.go reports a fault, rejections.go the rejected requests, and gaps.go what was not
+// checked.
 package machine

@@ -22,8 +22,13 @@ const (
 	stateChanged     = "Snapshot or Restore changes the state"
 	stateLost        = "Snapshot and Restore don't preserve the state"
 	answerChanged    = "A retry doesn't get the first answer again"
+	effectRepeated   = "A retry takes effect again"
 	stateKept        = "Restore doesn't replace the old state"
 )
+
+// StatePhrase is in the evidence of every finding that only Spec.State has shown. Users keep that evidence in the scripts of
+// their regression tests, so the phrase must not change.
+const StatePhrase = "has the state"
 
 // String returns the reason of the violation.
 func (f finding) String() string {

@@ -3,12 +3,13 @@ package machine
 import "glassraft/core"
 
 // Suspects applies the proposals and reads among events to new machines, and reports whether they seem to reveal a bug.
-// It needs no node and has only one twin, so it is much faster than a run, but a run must confirm the bug.
+// It needs no node and has only one twin and a skipper, so it is much faster than a run, but a run
+// must confirm the bug.
 //
 // If needsSnapshots is true, a failure to take a snapshot counts as a bug. Suspects doesn't compare states if the
 // checker's own run couldn't (Gaps.Uncompared or SnapshotsDiffer). The checker must not be nil.
 func (m *Checker) Suspects(events []core.Event, needsSnapshots bool) bool {
-	reference, twin, retired := m.Create(), m.Create(), m.Create()
+	reference, twin, retired, skipper := m.Create(), m.Create(), m.Create(), m.Create()
 	judge := newAnswerJudge()
 	index := core.Index(1) // of the leader's empty entry
 	replaceTwin := func() (ok bool) {
@@ -41,10 +42,13 @@ func (m *Checker) Suspects(events []core.Event, needsSnapshots bool) bool {
 			got, want = applyTo(twin, request), applyTo(reference, request)
 			request.response = want.response
 			f = judge.request(m.Spec, request)
+			if m.Retries && judge.retry.index != index && applyTo(skipper, request) != want {
+				return true
+			}
 		}
 		if got != want || want.failure != "" || f.fault != NoFault {
 			return true
 		}
 	}
-	return false
+	return m.Retries && m.State != nil && judge.retry.index != index && m.State(skipper) != m.State(reference)
 }

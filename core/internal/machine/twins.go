@@ -97,7 +97,7 @@ func (m *Checker) addTwin(machine fsm.StateMachine, appliedBefore core.Index) fi
 	case m.stateHash(machine) == last.state:
 	case m.State != nil:
 		got, want := quoteDifference(m.State(machine), m.State(m.reference))
-		return t.differs("has the state %s, but the machine that took the snapshot has %s", got, want)
+		return t.differs(StatePhrase+" %s, but the machine that took the snapshot has %s", got, want)
 	case appliedBefore != 0 && len(snapshotOf(machine)) > len(last.snapshot):
 		if got, want, keeps := m.keepsLeftovers(); keeps {
 			got, want = quoteDifference(got, want)
@@ -189,7 +189,7 @@ func (m *Checker) checkDeterminism(replays int) finding {
 				return disagree("one answers %q at index %d with %v, the other with %v.", request.text, request.index, answers[i], got)
 			case state != states[i]:
 				one, other := quoteDifference(states[i], state)
-				return disagree("after %q at index %d, one has the state %s, the other %s.", request.text, request.index, one, other)
+				return disagree("after %q at index %d, one "+StatePhrase+" %s, the other %s.", request.text, request.index, one, other)
 			}
 		}
 		if last := len(m.inputs) - 1; last >= 0 && m.inputs[last].Read {

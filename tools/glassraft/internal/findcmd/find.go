@@ -61,8 +61,9 @@ you interrupt the search. If a check was turned off or inconclusive in some runs
 
 Exit status: like a test, and unlike grep, find fails if it finds something. The status is 0 if no run was found, 1 if one was
 found, 2 if the command line or a file is invalid or the search failed, and 130 after an interrupt. It is 3 if no run was
-found, but that proves nothing: no run could be judged, -merge lacks a shard or has an unfinished one, -challenge had to give
-up, or an earlier release's results have to be searched again.
+found, but that proves nothing: no run could be judged or accepted a request, a known bug left the cluster that you described
+stuck, -merge lacks a shard or has an unfinished one, -challenge had to give up, or an earlier release's results have to be
+searched again.
 `
 
 // Upper limits of the flags -runs, -cores and -shard. They are far above any practical value.

@@ -32,7 +32,7 @@ func requirePanicScript(t *testing.T, text string) {
 
 func TestAPanicIsTheFindingOfASearchForAnyViolation(t *testing.T) {
 	t.Parallel()
-	from := written(t, aboutToPanic)
+	from := written(t, strings.Replace(aboutToPanic, "stabilize\n", "stabilize\npropose 1 set x 1\nstabilize\n", 1))
 	for _, flags := range [][]string{{"-runs", "3", "-events", "30"}, {"-depth", "4"}} {
 		status, out, errs := found(t, slices.Concat(flags, []string{"-from", from, "not safe"})...)
 		require.Equal(t, cli.StatusFailed, status, errs)

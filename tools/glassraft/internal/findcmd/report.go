@@ -137,6 +137,9 @@ func (r shardResults) verdict(i int) error {
 	if err != nil {
 		return err
 	}
+	if err := r.progress().ClusterVerdict(c); err != nil {
+		return fmt.Errorf("%w. To get such a run as a script, add -known-faults", err)
+	}
 	return r.progress().Verdict(c)
 }
 
