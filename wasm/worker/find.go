@@ -40,17 +40,19 @@ func runSearchTask(input []byte, onProgress func(run int)) ([]byte, error) {
 
 // worldAfter returns the search settings for random runs that continue from h. CheckSteps is on only if it is on in h,
 // because the web app must see the same violations when it replays the branch that was found. Vary is off, because it
-// makes some runs twice as long, and shrinking such runs takes too long in a browser.
+// makes some runs twice as long, and shrinking such runs takes too long in a browser. Known bugs count, because
+// the user wants to see any run that gets there.
 func worldAfter(h *history.History) find.World {
 	w := find.Usual()
-	w.Config.CheckSteps, w.Vary = false, false
+	w.Config.CheckSteps, w.Vary, w.SkipKnownFaults = false, false, false
 	return w.After(h)
 }
 
 // searchRuns tries one shard of the random continuations of h, until a run meets the condition. args has the form
 // "SHARD SHARDS RUNS CONDITION". For a match, it returns "SEED EVENTS" (see find.Found). If only a panic counts (see
-// find.OrPanic), it returns "panic SEED EVENTS CONDITION", with the extended condition. Otherwise it returns "", or
-// "gap RUNS REASON" if a check was off or undecided in that many runs (see find.Gap).
+// find.OrPanic), it returns "panic SEED EVENTS CONDITION", with the extended condition. If the shard proves nothing (see
+// find.Result.Verdict), it returns "undecided RUNS REASON". Otherwise it returns "", or "gap RUNS REASON" if a check was
+// off or undecided in that many runs (see find.Gap).
 func searchRuns(args string, h *history.History, onProgress func(run int)) (string, error) {
 	s := find.Search{World: worldAfter(h), Workers: 1, Progress: func(r find.Result) { onProgress(r.Done) }}
 	condition, err := parseArguments(args, &s.Shard, &s.Shards, &s.Runs)
@@ -67,6 +69,8 @@ func searchRuns(args string, h *history.History, onProgress func(run int)) (stri
 		return fmt.Sprint(result.Found[0].Seed, " ", result.Found[0].Events), nil
 	case panicsCount && result.Panicked.Seed != 0:
 		return fmt.Sprintf("panic %d %d %v", result.Panicked.Seed, result.Panicked.Events, orPanic), nil
+	case result.Verdict(condition) != nil:
+		return fmt.Sprint("undecided ", result.Runs, " ", result.Verdict(condition)), nil
 	case len(gaps) > 0 && condition.AboutSafety(): // All runs of one search have the same kind of gap.
 		return fmt.Sprint("gap ", gaps[0].Runs, " ", say.Shown(gaps[0].Reason)), nil
 	case len(stepGaps) > 0 && condition.AboutSteps():
@@ -77,6 +81,9 @@ func searchRuns(args string, h *history.History, onProgress func(run int)) (stri
 			runs += gap.Runs
 		}
 		return fmt.Sprint("gap ", runs, " ", say.Shown("recovery was slow, or not promised")), nil
+	case result.Unjudged(condition).Runs > 0:
+		gap := result.Unjudged(condition)
+		return fmt.Sprint("gap ", gap.Runs, " ", gap.Reason), nil
 	}
 	return "", nil
 }

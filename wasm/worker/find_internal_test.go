@@ -10,6 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/find"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
@@ -119,7 +120,7 @@ func TestSearchAnswersWithItsGap(t *testing.T) {
 
 	m, err = app.New(core.Defaults(), 3)
 	require.NoError(t, err)
-	answer, err = runSearchTask([]byte("search 0 1 2 violated(One Change) > 0\n"+string(m.Autosave.Bytes())), func(int) {})
+	answer, err = runSearchTask([]byte("search 0 1 2 not safe\n"+string(m.Autosave.Bytes())), func(int) {})
 	require.NoError(t, err)
 	require.Equal(t, "gap 2 single steps were not checked: check-steps is off", string(answer))
 
@@ -128,6 +129,9 @@ func TestSearchAnswersWithItsGap(t *testing.T) {
 	m, err = app.New(config, 3)
 	require.NoError(t, err)
 	answer, err = runSearchTask([]byte("search 0 1 2 not recovers\n"+string(m.Autosave.Bytes())), func(int) {})
+	require.NoError(t, err)
+	require.Regexp(t, `^undecided 2 .*recovers can't be checked`, string(answer))
+	answer, err = runSearchTask([]byte("search 0 1 2 recovery = stuck\n"+string(m.Autosave.Bytes())), func(int) {})
 	require.NoError(t, err)
 	require.Equal(t, "gap 2 recovery was slow, or not promised", string(answer))
 }
@@ -178,4 +182,25 @@ func TestAPanicIsTheFindingOfASearchForAnyViolation(t *testing.T) {
 	events, err := runSearchTask(next.Tasks[0], nil)
 	require.NoError(t, err)
 	require.NoError(t, m.Session.Load(m.Session.Script()+string(events)+script.ExpectPanic))
+}
+
+func TestASearchThatProvesNothingIsUndecided(t *testing.T) {
+	t.Parallel()
+	answer, err := runSearchTask([]byte("search 0 1 2 S9.term > 5\n"+string(page(t).Autosave.Bytes())), func(int) {})
+	require.NoError(t, err)
+	require.Regexp(t, `^undecided 2 no run could be judged: there is no S9`, string(answer))
+}
+
+// The page can't say that no run gets there if a known bug has left some of them stuck.
+func TestPageFindsARunThatAKnownBugLeavesStuck(t *testing.T) {
+	suite.FullOnly(t, "searches for a rare run")
+	t.Parallel()
+	m, err := app.New(core.Defaults(), 2)
+	require.NoError(t, err)
+	answer, err := runSearchTask([]byte("search 0 1 300 not recovers\n"+string(m.Autosave.Bytes())), func(int) {})
+	require.NoError(t, err)
+	require.Regexp(t, `^\d+ \d+$`, string(answer))
+	events, err := runSearchTask([]byte("branch "+string(answer)+" not recovers\n"+string(m.Autosave.Bytes())), nil)
+	require.NoError(t, err)
+	require.NoError(t, m.Session.Load(m.Session.Script()+string(events)+"expect not recovers\n"))
 }

@@ -50,6 +50,7 @@ type Job struct {
 
 	unchecked int    // the number of runs in which a check was disabled or inconclusive
 	reason    string // which check that was, and why
+	undecided int    // the number of shards whose runs prove nothing
 	// panicked is the first run with a panic, as "RUN EVENTS CONDITION", or "". It is the result if there is no other.
 	panicked string
 }
@@ -114,6 +115,11 @@ func (m *Job) Finish(msg Result) (work *browser.StartSearch, found *string, err 
 			m.addUnchecked(gap)
 			s.found = ""
 		}
+		if gap, is := strings.CutPrefix(msg.Answer, "undecided "); is {
+			m.addUnchecked(gap)
+			m.undecided++
+			s.found = ""
+		}
 		if run, is := strings.CutPrefix(msg.Answer, "panic "); is {
 			if m.panicked == "" || runNumber(run) < runNumber(m.panicked) {
 				m.panicked = run
@@ -126,10 +132,7 @@ func (m *Job) Finish(msg Result) (work *browser.StartSearch, found *string, err 
 		m.setShard(msg.Worker, s)
 		work = m.advance()
 		if work == nil && m.exhausted() {
-			err = say.Error("{condition}: none of {runs} runs that continue from here gets there", m.Condition, RunsMax)
-			if m.unchecked > 0 {
-				err = say.Error("{failure}; but in {runs} of them, {reason}", err, m.unchecked, m.reason)
-			}
+			err = m.notFound()
 		}
 	}
 	if found != nil || err != nil {
@@ -137,6 +140,18 @@ func (m *Job) Finish(msg Result) (work *browser.StartSearch, found *string, err 
 		work = &browser.StartSearch{}
 	}
 	return work, found, err
+}
+
+// notFound returns the error that ends a search without a result.
+func (m *Job) notFound() error {
+	if m.undecided == len(m.shards) {
+		return say.Error("{condition}: undecided, because {reason}", m.Condition, m.reason)
+	}
+	err := say.Error("{condition}: none of {runs} runs that continue from here gets there", m.Condition, RunsMax)
+	if m.unchecked > 0 {
+		return say.Error("{failure}; but in {runs} of them, {reason}", err, m.unchecked, m.reason)
+	}
+	return err
 }
 
 // addUnchecked records a worker's runs in which a check was disabled or inconclusive. gap has the form "COUNT REASON".

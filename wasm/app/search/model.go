@@ -8,6 +8,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/script"
+	"glassraft/core/verdict"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
@@ -58,6 +59,9 @@ func (m *Model) Cancel() {
 // find starts a search for a run that continues from the current event. It leaves one CPU core for the page.
 func (m *Model) find(condition string) error {
 	c, err := script.ParseCondition(condition)
+	if err == nil {
+		err = verdict.Searchable(c, script.Situation{Cluster: m.session.History().Cluster(), Past: m.checker(), Violations: m.checker().Violations()})
+	}
 	if err != nil {
 		return core.ArgumentError{Argument: "condition", Err: err}
 	}

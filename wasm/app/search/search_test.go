@@ -103,3 +103,17 @@ func TestTheLowestOfSeveralFoundRunsWins(t *testing.T) {
 	require.Equal(t, []string{"way of another run"}, tasks(&work))
 	require.Equal(t, search.Simplifying, m.Phase)
 }
+
+func TestSearchIsUndecidedOnlyIfEveryShardIs(t *testing.T) {
+	t.Parallel()
+	for answer, want := range map[string]string{
+		"undecided 2500 there is no S9": "S9.up: undecided, because there is no S9",
+		"":                              "S9.up: none of 5000 runs that continue from here gets there; but in 2500 of them, there is no S9",
+	} {
+		var m search.Job
+		m.Find("S9.up", 7, []byte("the run"), 2)
+		require.Nil(t, answered(t, &m, 0, "undecided 2500 there is no S9"))
+		_, _, err := m.Finish(search.Result{Worker: 1, Answer: answer})
+		require.EqualError(t, err, want)
+	}
+}

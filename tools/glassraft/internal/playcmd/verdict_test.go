@@ -7,11 +7,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
 	"glassraft/core/challenge"
 	"glassraft/core/check"
 	"glassraft/core/clustertest"
@@ -24,6 +26,8 @@ import (
 	"glassraft/tools/glassraft/internal/playcmd"
 	"glassraft/tools/glassraft/internal/scriptfile"
 	"glassraft/tools/suite"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // input is a scenario for a cluster of three nodes that S1 leads. Commands are separated by semicolons.
@@ -36,6 +40,10 @@ type input struct {
 	stated      string                     // the command that states or expects what has gone wrong
 	expectation func(*clustertest.Cluster) // replaces stated in a Go test, if it must be declared in advance
 	failure     string                     // a pattern for the output of every entry point that fails; "" if none may
+
+	state    func(fsm.StateMachine) string // if set, the machine's retries are checked too
+	requests []string                      // replaces those that a search sends
+	ways     []string                      // the entry points that the scenario concerns, if not all that accept it
 }
 
 func (in input) lines() []string {
@@ -66,6 +74,14 @@ func (in input) history(t *testing.T) *history.History {
 	require.NoError(t, err)
 	require.Empty(t, runner.Run().Differences)
 	return runner.History()
+}
+
+func (in input) world(w find.World) find.World {
+	w.Machine, w.State, w.Retries = in.machine, in.state, in.state != nil
+	if in.requests != nil {
+		w.Requests = in.requests
+	}
+	return w
 }
 
 func (in input) isScript() bool { return in.machine == nil }
@@ -99,7 +115,7 @@ var entryPoints = map[string]entryPoint{
 			if in.machine == nil {
 				c = clustertest.New(t, 3, in.options)
 			} else {
-				c = clustertest.NewOf(t, 3, clustertest.Machine{New: in.machine}, in.options)
+				c = clustertest.NewOf(t, 3, clustertest.Machine{New: in.machine, State: in.state, Retries: in.state != nil}, in.options)
 			}
 			if in.expectation != nil && strings.HasSuffix(in.commands, in.stated) {
 				in.expectation(c)
@@ -110,13 +126,13 @@ var entryPoints = map[string]entryPoint{
 		})
 	}},
 	"Never": {input.isTest, false, func(t *testing.T, in input) (string, bool) {
-		w := find.Usual().After(in.history(t))
-		w.Machine, w.Events = in.machine, 5
+		w := in.world(find.Usual().After(in.history(t)))
+		w.Events = 5
 		return suite.Rehearse(t, func(t testing.TB) { find.Never(t, w, 2, in.sought()) })
 	}},
 	"NeverAgain": {input.isTest, true, func(t *testing.T, in input) (string, bool) {
 		text := in.setup() + "expect " + cmp.Or(in.condition, "term > 100") + "\n"
-		return suite.Rehearse(t, func(t testing.TB) { find.NeverAgain(t, find.World{Machine: in.machine}, text) })
+		return suite.Rehearse(t, func(t testing.TB) { find.NeverAgain(t, in.world(find.World{}), text) })
 	}},
 	"find": {input.isSetup, false, func(t *testing.T, in input) (string, bool) {
 		return runCommand(t, "find", "-runs", "2", "-events", "5", "-from", writeFile(t, "case.txt", in.setup()), in.sought())
@@ -124,6 +140,22 @@ var entryPoints = map[string]entryPoint{
 	"find -depth": {input.isSetup, false, func(t *testing.T, in input) (string, bool) {
 		return runCommand(t, "find", "-depth", "1", "-from", writeFile(t, "case.txt", in.setup()), in.sought())
 	}},
+	"Save as a Go test": {func(in input) bool { return in.isRun() && in.expectation == nil }, false, func(t *testing.T, in input) (string, bool) {
+		return actOnPage(t, in, app.Act{ID: action.SaveGoTest}) // The page itself expects violations and panics.
+	}},
+	"Find …": {func(in input) bool { return slices.Contains(in.ways, "Find …") }, false, func(t *testing.T, in input) (string, bool) {
+		return actOnPage(t, in, app.Act{ID: action.Find, Arg: in.sought()}) // wasm/worker tests the search itself.
+	}},
+}
+
+func actOnPage(t *testing.T, in input, act app.Act) (output string, failed bool) {
+	m, err := app.New(core.Defaults(), 1)
+	require.NoError(t, err)
+	require.NoError(t, m.Session.Load(in.setup()))
+	if err := m.Update(act); err != nil {
+		return err.Error(), true
+	}
+	return "", false
 }
 
 func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
@@ -142,7 +174,44 @@ func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
 	violation := func(p check.Property, more ...check.Property) func(*clustertest.Cluster) {
 		return func(c *clustertest.Cluster) { c.ExpectViolation(p, more...) }
 	}
+	const retried = "propose 1 @a/1 add;propose 1 @a/1 add"
+	randomSearches := []string{"Never", "find"}
+	conditionChecks := []string{"play", "PlayFolder", "clustertest", "Never", "NeverAgain", "find", "find -depth", "Find …"}
+	newTally := func() fsm.StateMachine { return &tally{} }
+	totalAndIndex := func(m fsm.StateMachine) string { return fmt.Sprint(m.(*tally).total, m.LastApplied()) }
 	for name, in := range map[string]input{
+		"a search in which no request is accepted": {
+			options: "loss=100%", commands: "stabilize", ways: randomSearches, failure: "no run accepted a request",
+		},
+		"a search in which only a read is answered": {commands: "read 1 x", ways: randomSearches},
+		"every listed request is rejected": {
+			machine: newTally, commands: "propose 1 add;propose 1 increment", requests: []string{"increment"},
+			ways: []string{"Never"}, failure: `rejected every request .*"increment"`,
+		},
+		"a renamed request": {
+			machine: newTally, commands: "propose 1 add;propose 1 increment", requests: []string{"add"},
+			ways: []string{"NeverAgain"}, stated: "expect S1.answer != ok", failure: `rejected "increment" .*World.Requests`,
+		},
+		"rejections of a listed request and of a key-value command": {
+			machine: newTally, commands: "propose 1 add;propose 1 reset;propose 1 set x 1", requests: []string{"add", "reset"},
+		},
+		"a retry that takes effect again": {
+			machine: newTally, state: totalAndIndex, commands: retried, requests: []string{"add"}, failure: "A retry takes effect again",
+		},
+		"a retry that is skipped": {
+			machine: func() fsm.StateMachine { return &tally{hasSessions: true} }, state: totalAndIndex,
+			commands: retried + ";propose 1 @b/1 add", requests: []string{"add"},
+		},
+		"single steps that are checked only in part": {
+			options: "without=read-majority check-steps=true", commands: "read 1 x", failure: "the checks of single steps ended early",
+			ways: []string{"play", "PlayFolder", "clustertest", "NeverAgain", "Save as a Go test"},
+		},
+		"single steps that aren't checked": {
+			commands: "stabilize", condition: "violated(One Vote) > 0", failure: `violated\(One Vote\) can't be checked`,
+			ways: []string{"play", "PlayFolder", "clustertest", "NeverAgain", "Find …"},
+		},
+		"a condition that can be checked": {commands: "propose 1 set x 1", condition: "leader = S2", ways: []string{"Find …"}},
+
 		"a good run":       {commands: "propose 1 set x 1"},
 		"a right solution": {commands: "stabilize", challenge: challenge + "  deliver 2>3\n  deliver 3>2\n"},
 		"a violation": {
@@ -159,11 +228,11 @@ func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
 		},
 		"a wrong solution": {commands: "stabilize", challenge: challenge, failure: "don't solve the challenge"},
 		"a malformed request": {
-			commands: "propose 1 set x 1;propose 1 set x", stated: "expect S1.answer != ok", failure: `"set x" is invalid`,
+			commands: "propose 1 set x 1;propose 1 set x", stated: "expect S1.answer != ok", failure: `"set x" is invalid|malformed request “set x”`,
 		},
-		"a malformed request without a response": {commands: "partition 1 | 2,3;propose 1 set x", failure: `"set x" is invalid`},
+		"a malformed request without a response": {commands: "partition 1 | 2,3;propose 1 set x", failure: `"set x" is invalid|malformed request “set x”`},
 		"the store rejects every request": {
-			commands: "propose 1 count", stated: "expect S1.answer != ok", failure: `"count" is invalid`,
+			commands: "propose 1 count", stated: "expect S1.answer != ok", failure: `"count" is invalid|malformed request “count”`,
 		},
 		"your state machine rejects every request": {
 			machine: func() fsm.StateMachine { return &refuser{} }, commands: "propose 1 count",
@@ -203,10 +272,10 @@ func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
 			machine: func() fsm.StateMachine { return &snapshotless{} }, commands: "propose 1 count", failure: "not written yet",
 		},
 		"a comparison that can never fail": {commands: "stabilize", condition: "term >= 0", failure: "can never fail"},
-		"a comparison that can never hold": {commands: "stabilize", condition: "term < 0", failure: "can never hold"},
+		"a comparison that can never hold": {commands: "stabilize", condition: "term < 0", ways: conditionChecks, failure: "can never hold"},
 	} {
 		for way, entry := range entryPoints {
-			if !entry.accepts(in) {
+			if !entry.accepts(in) || in.ways != nil && !slices.Contains(in.ways, way) {
 				continue
 			}
 			t.Run(name+"/"+way, func(t *testing.T) {
@@ -262,6 +331,43 @@ func (r *refuser) Restore(snapshot []byte) error {
 	_, err := fmt.Sscan(string(snapshot), &r.applied)
 	return err
 }
+
+// tally accepts only the request "add", and always answers it with ok.
+type tally struct {
+	total, applied uint64
+	sessions       fsm.Sessions
+	hasSessions    bool
+}
+
+func (c *tally) Apply(index uint64, data []byte) (fsm.Response, error) {
+	if index <= c.applied {
+		return fsm.Response{}, fsm.ErrAlreadyApplied
+	}
+	c.applied = index
+	request, err := fsm.ParseRequest(data)
+	if !c.hasSessions {
+		request = fsm.Request{Command: request.Command}
+	}
+	return c.sessions.Once(request, func(command string) fsm.Response {
+		if command != "add" {
+			return fsm.Response{Status: fsm.StatusError, Value: "unknown command"}
+		}
+		c.total++
+		return fsm.Response{Status: fsm.StatusOK}
+	}), err
+}
+
+func (c *tally) Snapshot() ([]byte, error) {
+	return c.sessions.AppendText(fmt.Appendln(nil, c.total, c.applied))
+}
+
+func (c *tally) Restore(snapshot []byte) error {
+	numbers, sessions, _ := strings.Cut(string(snapshot), "\n")
+	_, err := fmt.Sscan(numbers, &c.total, &c.applied)
+	return cmp.Or(err, c.sessions.UnmarshalText([]byte(sessions)))
+}
+
+func (c *tally) LastApplied() uint64 { return c.applied }
 
 func writeFile(t *testing.T, name, content string) string {
 	path := filepath.Join(t.TempDir(), name)
