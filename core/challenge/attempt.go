@@ -224,7 +224,7 @@ func (c *Challenge) ResultOf(name string, moves []string) string {
 	separates := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) || r == '\\' }
 	words := strings.FieldsFunc(name, separates)
 	result := script.Moves{Verb: "result", Name: english.Clip(strings.Join(words, " "), nameLengthMax), Lines: moves}
-	return script.WithMark(c.Text(), c.Meanings()) + result.String() + "\n"
+	return c.MarkedText() + result.String() + "\n"
 }
 
 // Again replays the attempt's moves with all of Raft's rules enabled and no injected driver bugs, and skips the moves

@@ -237,7 +237,10 @@ func (c *Challenge) HasComments() bool { return c.file.HasComments() }
 // HasStrayComments reports whether Text has something that looks like a comment; see script.StrayComment.
 func (c *Challenge) HasStrayComments() bool { return len(c.file.StrayComments()) > 0 }
 
-// Text returns the challenge as a script for players: without comments, solution, shortcuts or result.
+// MarkedText returns Text with the mark of the challenge's meanings. It is the file to give to players.
+func (c *Challenge) MarkedText() string { return script.WithMark(c.Text(), c.Meanings()) }
+
+// Text returns the challenge as a script without comments, mark, solution, shortcuts or result.
 func (c *Challenge) Text() string {
 	f := script.File{Config: c.Config()}
 	for _, command := range c.file.Commands {

@@ -10,8 +10,8 @@ import (
 // This file chooses the meanings for moves that were stored, so that a solution remains one in every later release.
 
 // ParseFor is like Parse, for a challenge in which a player has made moves with one of several meanings. It ignores
-// those with which the setup fails, and chooses among the others as ReplayBest does. A result brings its own moves and
-// meanings instead. If watch isn't nil, ParseFor calls it after each event of a setup, and fails if it does.
+// those with which the setup fails, and chooses among the others as chooseBest does. A mark overrides the candidates,
+// and a result brings its own moves. If watch isn't nil, ParseFor calls it after each event of a setup, and fails if it does.
 func ParseFor(content string, candidates []script.Meanings, moves []string, watch func(*history.History) error) (*Challenge, error) {
 	f, err := script.ParseAs(candidates[0], content)
 	if err != nil {
@@ -23,6 +23,8 @@ func ParseFor(content string, candidates []script.Meanings, moves []string, watc
 func buildFor(f *script.File, candidates []script.Meanings, moves []string, watch func(*history.History) error) (*Challenge, error) {
 	if result := f.Result(); result != nil {
 		candidates, moves = f.MarkedMeanings().Candidates(), result.Lines
+	} else if f.MarkedMeanings() != script.MeaningsUnknown {
+		candidates = f.Meanings.Candidates()
 	}
 	var playable []*Challenge
 	var firstErr error
@@ -42,11 +44,7 @@ func buildFor(f *script.File, candidates []script.Meanings, moves []string, watc
 	case 1:
 		return playable[0], nil
 	}
-	a, err := ReplayBest(playable, moves)
-	if a == nil {
-		return nil, err
-	}
-	return a.Challenge, nil
+	return chooseBest(playable, moves)
 }
 
 func buildAs(m script.Meanings, f *script.File, watch func(*history.History) error) (_ *Challenge, err error) {
@@ -58,20 +56,23 @@ func buildAs(m script.Meanings, f *script.File, watch func(*history.History) err
 	return build(f, watch)
 }
 
-// IsSolution reports whether the results of Replay or ReplayBest mean that all moves were possible and solve the challenge.
-func IsSolution(a *Attempt, err error) bool { return a != nil && err == nil && a.Verdict() == Solved }
-
-// ReplayBest calls Replay for versions of one challenge that have different meanings. It returns the first solution or,
-// if there is none, the first attempt with the most moves.
-func ReplayBest(versions []*Challenge, moves []string) (best *Attempt, bestErr error) {
+// chooseBest replays moves on versions of one challenge that have different meanings. It returns the first version that
+// they solve or, if there is none, the first in which the most moves are possible.
+func chooseBest(versions []*Challenge, moves []string) (best *Challenge, err error) {
+	most := -1
 	for _, c := range versions {
-		a, err := c.Replay(moves)
-		if IsSolution(a, err) {
-			return a, nil
-		}
-		if best == nil || a != nil && a.Count > best.Count {
-			best, bestErr = a, err
+		a, moveErr := c.Replay(moves)
+		switch {
+		case a == nil:
+			err = moveErr
+		case a.Count == len(moves) && a.Verdict() == Solved:
+			return c, nil
+		case a.Count > most:
+			best, most = c, a.Count
 		}
 	}
-	return best, bestErr
+	if best == nil {
+		return nil, err
+	}
+	return best, nil
 }

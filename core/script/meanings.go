@@ -3,14 +3,16 @@ package script
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"glassraft/core"
 	"glassraft/core/internal/meanings"
+	"glassraft/core/script/internal/textfile"
 )
 
-// Meanings selects the release whose meanings a script's commands and conditions have. A script file has today's, which
-// is the zero value, and can't ask for others. Those are for stored results and links, which must keep their outcome.
+// Meanings selects the release whose meanings a script's commands and conditions have. The zero value is today's.
+// A lesson, a challenge, a result or a link can ask for others with a Mark, so that it keeps its outcome.
 type Meanings = meanings.Release
 
 // The meanings that a script can have. docs/formats.md lists the differences.
@@ -25,7 +27,7 @@ const (
 // ParseMeanings is the inverse of Meanings.String. With an error, it returns MeaningsToday.
 func ParseMeanings(text string) (Meanings, error) { return meanings.Parse(text) }
 
-// MarkPrefix begins a mark: the line in which a result or a link records its meanings, such as "meanings 1.8".
+// MarkPrefix begins a mark: the line that records a script's meanings, such as "meanings 1.8".
 const MarkPrefix = markVerb + " "
 
 const markVerb = "meanings"
@@ -38,8 +40,28 @@ func Mark(m Meanings) string {
 	return MarkPrefix + m.String() + "\n"
 }
 
-// WithMark inserts a Mark into the text of a result, which must begin with its version line.
-func WithMark(text string, m Meanings) string { return strings.Replace(text, "\n", "\n"+Mark(m), 1) }
+// WithMark returns a script, in UTF-8, with the Mark of m in place of any that it has. MeaningsUnknown therefore removes
+// a mark. An interaction script can't have a mark, and gets none.
+func WithMark(content string, m Meanings) string {
+	text, _, _ := textfile.Decode(content)
+	lines, versionLine := textfile.SplitLines(text), -1
+	for i, line := range lines {
+		line, _ = textfile.CutLineEnd(line)
+		verb, _ := firstWord(textfile.NormaliseSpaces(line))
+		if verb == versionVerb {
+			versionLine = i
+		} else if verb != "" && verb != configVerb && !strings.HasPrefix(verb, "#") {
+			if verb == markVerb {
+				lines = slices.Delete(lines, i, i+1)
+			}
+			break
+		}
+	}
+	if versionLine < 0 {
+		return text
+	}
+	return strings.Join(slices.Insert(lines, versionLine+1, Mark(m)), "")
+}
 
 // MarkedMeanings returns the meanings that the script's mark names, or MeaningsUnknown if it has none.
 func (f *File) MarkedMeanings() Meanings {
@@ -73,10 +95,15 @@ func (p *fileParser) parseMark(line int, text string) error {
 	return nil
 }
 
-// checkMark returns an error if a script that isn't a result has a mark.
+// checkMark returns an error if a plain script has a mark. Its author maintains it like a program, so it always has
+// today's meanings.
 func (f *File) checkMark() error {
-	if f.markLine > 0 && f.Result() == nil {
-		return LineError{f.markLine, errors.New(markVerb + ": only a result can have this line, but the moves are missing; add them, or remove the line")}
+	isForOthers := func(c Command) bool {
+		_, isChallenge := c.Action.(Challenge)
+		return isChallenge || Speaks(c.Action)
 	}
-	return nil
+	if f.markLine == 0 || f.Result() != nil || slices.ContainsFunc(f.Commands, isForOthers) {
+		return nil
+	}
+	return LineError{f.markLine, errors.New(markVerb + ": only a lesson, a challenge or a result can have this line; remove it")}
 }

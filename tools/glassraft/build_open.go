@@ -42,6 +42,7 @@ func readOpened(ctx context.Context, name string, shareAnyway bool) (site.Opened
 }
 
 // playForOthers plays a script or a saved run, and returns it without comments and a challenge's solution.
+// A lesson or challenge gets a mark.
 func playForOthers(ctx context.Context, text string, shareAnyway bool) (string, error) {
 	if script.IsSaved([]byte(text)) {
 		_, err := script.Load([]byte(text), nil)
@@ -63,7 +64,7 @@ func playForOthers(ctx context.Context, text string, shareAnyway bool) (string, 
 		case c.Result != nil:
 			return c.ResultOf(c.Result.Name, c.Result.Lines), nil
 		}
-		return c.Text(), nil
+		return c.MarkedText(), nil
 	}
 	if len(f.StepNames()) > 0 {
 		for _, finding := range lint.Check(ctx, f, lint.QuickStatesMax) {
@@ -78,6 +79,9 @@ func playForOthers(ctx context.Context, text string, shareAnyway bool) (string, 
 	}
 	if text = p.SharedText(); strings.TrimSpace(text) == "" {
 		return "", errors.New("the script has no commands")
+	}
+	if p.HasLesson() {
+		text = script.WithMark(text, f.Meanings)
 	}
 	return text, playAsThePage(&p)
 }

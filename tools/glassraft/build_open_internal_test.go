@@ -59,14 +59,17 @@ func TestBuildRefusesToOpenAFileThatDoesNotPlay(t *testing.T) {
 
 func TestBuildOpensWhatALinkWouldContain(t *testing.T) {
 	t.Parallel()
-	for _, text := range []string{elected, elected + "say S1 leads.\ncrash 1\nsay It is down.\n", savedElection(t)} {
+	lesson := elected + "say S1 leads.\ncrash 1\nsay It is down.\n"
+	marked, saved := script.WithMark(lesson, script.Meanings17), savedElection(t)
+	for text, want := range map[string]string{elected: elected, lesson: script.WithMark(lesson, script.MeaningsToday), marked: marked, saved: saved} {
 		opened, err := readOpened(t.Context(), fileWith(t, text), false)
 		require.NoError(t, err)
-		require.Equal(t, []string{"mine.txt", text}, []string{opened.Name, opened.Content})
+		require.Equal(t, []string{"mine.txt", want}, []string{opened.Name, opened.Content})
 	}
 	opened, err := readOpened(t.Context(), fileWith(t, ownChallenge+"# Too easy?\nsolution\n  crash 2\n"), false)
 	require.NoError(t, err)
 	require.Contains(t, opened.Content, "challenge Crash S2.")
+	require.Contains(t, opened.Content, script.Mark(script.MeaningsToday))
 	require.NotRegexp(t, "solution|easy", opened.Content)
 }
 
@@ -74,7 +77,7 @@ func TestBuildOmitsTheCommentsOfEveryScript(t *testing.T) {
 	t.Parallel()
 	const result = "result Kim\n  crash 2\n"
 	for name, row := range map[string]struct{ text, want string }{
-		"a lesson":              {elected + "# secret\nsay S1 leads.\n  # secret\n", elected + "say S1 leads.\n"},
+		"a lesson":              {elected + "# secret\nsay S1 leads.\n  # secret\n", script.WithMark(elected, script.MeaningsToday) + "say S1 leads.\n"},
 		"no narration":          {"# secret\n" + elected + "  # secret\ncrash 1\n# secret", elected + "crash 1\n"},
 		"a script of etcd/raft": {"# secret\nlog-level none\n----\nok\n\n# secret\n", "log-level none\n----\nok\n\n"},
 		"a result":              {ownChallenge + "# secret\nsolution\n  crash 2 how=secret\n" + result + "  # secret\n", result},

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -34,7 +35,7 @@ var gradeSubcommand = cli.Subcommand{
 	FlagGroups: []cli.FlagGroup{
 		{Names: []string{"challenge", "class", "csv", "o"}},
 		{Title: "To fill in your class list", Names: []string{"fill", "points"}},
-		{Title: "If grade asks you to choose", Names: []string{"assign", "name-column", "id-column", "encoding"}},
+		{Title: "If grade asks you to choose", Names: []string{"assign", "also-meanings", "name-column", "id-column", "encoding"}},
 	},
 	Completions: map[string]func() []string{"challenge": scriptfile.ChallengeNames, "encoding": table.EncodingNames},
 	Details:     gradeDetails,
@@ -65,8 +66,9 @@ finds among the submissions. A submission for an altered challenge isn't counted
 
 ` + table.Caution + `
 
-The exit status is 0 if grade produced a table, even if some submissions failed or there are questions, and 2 if a challenge,
-a class list, a column or a name on the command line can't be used.
+The exit status is 0 if grade produced a table, even if some submissions failed. It is 3 if grade wrote the table or your file
+while a question is open, so that grades may be missing. It is 2 if a challenge, a class list, a column or a name on the
+command line can't be used.
 `
 
 func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
@@ -86,6 +88,8 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 	flags.StringVar(&settings.NameColumn, "name-column", "", "the `column` with the students' names in a spreadsheet of submissions. Give its header or letter, or two columns as in B+C")
 	flags.StringVar(&settings.IDColumn, "id-column", "", "the `column` with the students' IDs or email addresses in a spreadsheet of submissions")
 	flags.StringVar(&settings.Encoding, "encoding", "", "the `encoding` of files that are neither UTF-8 nor marked as UTF-16, such as windows-1252, gb18030 or shift_jis")
+	flags.Func("also-meanings", "give points to results that solve their challenge only in this `release`, such as 1.7, or answer none; you can repeat this flag",
+		func(release string) error { settings.AlsoMeanings = append(settings.AlsoMeanings, release); return nil })
 	return func(ctx context.Context, results []string, stdout, stderr io.Writer) error {
 		if len(results) == 0 {
 			return cli.UsageError("name the results to grade: files, folders or links, or - for standard input")
@@ -142,11 +146,20 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 		} else {
 			err = os.WriteFile(*output, []byte(text), 0o666)
 		}
-		if err == nil {
-			printGradeSummary(stderr, graded, isCSV)
+		if err != nil {
+			return err
 		}
-		return err
+		printGradeSummary(stderr, graded, isCSV)
+		return checkAnswered(graded)
 	}
+}
+
+// checkAnswered returns cli.ErrUndecided if a question is open.
+func checkAnswered(t *table.Table) error {
+	if t.HasOpenQuestion() {
+		return cli.ErrUndecided
+	}
+	return nil
 }
 
 // workbookExtensions are those under which a spreadsheet program expects no CSV.
@@ -204,7 +217,7 @@ func writeFilled(t *table.Table, fills int, output string, stderr io.Writer) err
 	if reminder := book.Reminder(); reminder != "" {
 		fmt.Fprintf(stderr, "\n%s\n", reminder)
 	}
-	return os.WriteFile(output, book.Filled.Content, 0o666)
+	return cmp.Or(os.WriteFile(output, book.Filled.Content, 0o666), checkAnswered(t))
 }
 
 // inParallel calls do for each index below count, on all cores.

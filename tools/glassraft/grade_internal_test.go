@@ -61,25 +61,25 @@ func TestGrade(t *testing.T) {
 		{[]string{"-challenge", results, results}, cli.StatusUsage, "", "the folder also has results"},
 		{[]string{"-challenge", filepath.Join(results, "x.txt"), results}, cli.StatusUsage, "", "x.txt: it is a result"},
 		{[]string{"-challenge", course[0].Name + "x", results}, cli.StatusUsage, "", "(did you mean " + course[0].Name + "?)"},
-		{[]string{"-challenge", homework, "-class", class, results}, cli.StatusOK, "These match nobody, and don't count:\n", "2 students: 1 without a result"},
-		{[]string{"-challenge", homework, "-class", class, "-csv", results}, cli.StatusOK, "\nStudent A,007,1,1,\n", "Student B (008): No result was found, but "},
-		{marks("-class", canvas), cli.StatusOK, "Student A  101  1", "choose a column with -fill"},
+		{[]string{"-challenge", homework, "-class", class, results}, cli.StatusUndecided, "These match nobody, and don't count:\n", "2 students: 1 without a result"},
+		{[]string{"-challenge", homework, "-class", class, "-csv", results}, cli.StatusUndecided, "\nStudent A,007,1,1,\n", "Student B (008): No result was found, but "},
+		{marks("-class", canvas), cli.StatusUndecided, "Student A  101  1", "choose a column with -fill"},
 		{marks("-class", canvas, "-csv"), cli.StatusUsage, "", "into Canvas could erase grades, so it can't be saved as CSV; fill in a column with -fill"},
 		{marks("-class", canvas, "-o", filled), cli.StatusUsage, "", "fill in a column with -fill"},
 		{marks("-fill", "C"), cli.StatusOK, "", "\nBefore you import your file:\n  If you have changed a grade"},
-		{[]string{"-challenge", homework, form}, cli.StatusOK, "\nStudent A ", "Choose the columns with -name-column"},
+		{[]string{"-challenge", homework, form}, cli.StatusUndecided, "\nStudent A ", "Choose the columns with -name-column"},
 		{[]string{"-challenge", homework, "-name-column", "B", form}, cli.StatusOK, "\nStudent B ", "the name comes from “Nafn”"},
 		{[]string{"-challenge", "https://example.org/#challenge." + course[0].Name, results}, cli.StatusOK, "Unknown challenge", "from the course."},
-		{marks(), cli.StatusOK, "Student A", "choose a column with -fill:\n  C “HW 3 (max 10)”, worth 10\n"},
+		{marks(), cli.StatusUndecided, "Student A", "choose a column with -fill:\n  C “HW 3 (max 10)”, worth 10\n"},
 		{marks("-fill", "HW 3"), cli.StatusOK, "", "Nothing was written."},
 		{marks("-fill", "C", "-assign", filepath.Join(own, "assigned.csv")), cli.StatusOK, "", "Student B  2,5        10         C3"},
-		{marks("-fill", "HW 4", "-points", "1.5", "-o", filled), cli.StatusOK, "", "a solution is worth 1.5."},
+		{marks("-fill", "HW 4", "-points", "1.5", "-o", filled), cli.StatusUndecided, "", "a solution is worth 1.5."},
 		{marks("-fill", "C", "-o", filepath.Join(own, "a.XLSX")), cli.StatusUsage, "", "a.csv"},
 		{marks("-fill", "C", "-o", filepath.Join(own, "a.xls")), cli.StatusUsage, "", "not workbooks"},
 		{marks("-csv", "-o", filepath.Join(own, "a.ods")), cli.StatusUsage, "", "not workbooks"},
-		{marks("-class", filepath.Join(own, "text.xls"), "-fill", "B", "-o", filepath.Join(own, "b.xls")), cli.StatusOK, "", "1 cell of your file"},
+		{marks("-class", filepath.Join(own, "text.xls"), "-fill", "B", "-o", filepath.Join(own, "b.xls")), cli.StatusUndecided, "", "1 cell of your file"},
 		{marks("-class", filepath.Join(own, "excel.csv"), "-fill", "B", "-o", filled), cli.StatusUsage, "", "give its encoding with -encoding"},
-		{marks("-class", filepath.Join(own, "excel.csv"), "-encoding", "windows-1252"), cli.StatusOK, "Zoë", "excel.csv was read as windows-1252."},
+		{marks("-class", filepath.Join(own, "excel.csv"), "-encoding", "windows-1252"), cli.StatusUndecided, "Zoë", "excel.csv was read as windows-1252."},
 		{marks("-fill", "HW 4"), cli.StatusUsage, "", "what “HW 4” is worth"},
 		{marks("-fill", "HW"), cli.StatusUsage, "", "fits several columns"},
 		{marks("-fill", ""), cli.StatusUsage, "", "name a column"},
@@ -152,25 +152,60 @@ func TestGradeSaysWhatAnswersItsQuestions(t *testing.T) {
 	}
 	const list = "Name,ID,HW (max 10)\nStudent A,0041901,\n"
 	class, namesake, filled := write("class.csv", list), write("Student A 0049999.txt", string(result)), filepath.Join(folder, "filled.csv")
-	fill := func(flags ...string) (content, summary string) {
+	fill := func(status int, flags ...string) (content, summary string) {
 		var out strings.Builder
 		command := []string{"grade", "-challenge", homeworkFolder + "challenge.txt", "-class", class, "-fill", "HW", "-o", filled, namesake}
-		require.Equal(t, cli.StatusOK, program.Run(t.Context(), append(command, flags...), &out, &out), out.String())
+		require.Equal(t, status, program.Run(t.Context(), append(command, flags...), &out, &out), out.String())
 		saved, err := os.ReadFile(filled)
 		require.NoError(t, err)
 		return string(saved), out.String()
 	}
-	content, summary := fill()
+	content, summary := fill(cli.StatusUndecided)
 	require.Equal(t, list, content)
 	require.Contains(t, summary, "0049999.txt count for Student A (0041901)? It was matched only by the name")
 	require.True(t, strings.HasSuffix(summary, "1 result still needs your decision, so a grade may be missing.\n"), summary)
 
 	_, answers, _ := strings.Cut(summary, "with -assign FILE:\n")
 	answers, _, _ = strings.Cut(answers, "\n\n")
-	content, summary = fill("-assign", write("answers.csv", answers))
+	content, summary = fill(cli.StatusOK, "-assign", write("answers.csv", answers))
 	require.Equal(t, strings.Replace(list, "0041901,", "0041901,10", 1), content)
 	require.NotContains(t, summary, "Should ")
 	require.NotContains(t, summary, "your decision")
+}
+
+func TestGradeWritesTheFileAndExitsWith3WhileAQuestionIsOpen(t *testing.T) {
+	t.Parallel()
+	const homework = "glassraft 1\nchallenge Elect S2.\nadd-nodes 3 voters=(1,2,3)\nreach S2 leads | leader = S2\n" +
+		"keep every node stays up | every.up\nallow crash any\nallow campaign any\nallow stabilize\n"
+	dir := t.TempDir()
+	at := func(name string) string { return filepath.Join(dir, name) }
+	for name, text := range map[string]string{
+		"homework.txt": homework,
+		"class.csv":    "Name,HW\nMaria Garcia Soto,\n",
+		"old.txt":      homework + "result Maria Garcia Soto\n  crash 1\n  campaign 2\n  stabilize\n",
+		"doubtful.txt": homework + "result Maria Soto\n  campaign 2\n  stabilize\n",
+	} {
+		require.NoError(t, os.WriteFile(at(name), []byte(text), 0o600))
+	}
+	for _, row := range []struct {
+		args        []string
+		status      int
+		grade, says string
+	}{
+		{[]string{at("old.txt")}, cli.StatusUndecided, "", "add -also-meanings 1.7. To refuse them, add -also-meanings none."},
+		{[]string{at("old.txt"), "-also-meanings", "1.7"}, cli.StatusOK, "10", ""},
+		{[]string{at("old.txt"), "-also-meanings", "none"}, cli.StatusOK, "0", ""},
+		{[]string{at("doubtful.txt")}, cli.StatusUndecided, "", "run grade again with -assign"},
+	} {
+		var out strings.Builder
+		command := []string{"grade", "-challenge", at("homework.txt"), "-class", at("class.csv"), "-fill", "HW", "-points", "10", "-o", at("graded.csv")}
+		require.Equal(t, row.status, program.Run(t.Context(), append(command, row.args...), &out, &out), out.String())
+		require.Contains(t, out.String(), row.says)
+		graded, err := os.ReadFile(at("graded.csv"))
+		require.NoError(t, err)
+		require.Equal(t, "Name,HW\nMaria Garcia Soto,"+row.grade+"\n", string(graded))
+		require.NoError(t, os.Remove(at("graded.csv")))
+	}
 }
 
 func TestInParallelDoesEachIndexOnce(t *testing.T) {

@@ -104,7 +104,7 @@ func printGradeSummary(w io.Writer, t *table.Table, isCSV bool) {
 		fmt.Fprintf(w, "%d results have identical moves or quiz questions. To see which, run grade again with only the -challenge flag.\n", identical)
 	}
 	for _, c := range t.Challenges {
-		fmt.Fprintf(w, "Checked against “%s”, code %s, from %s.\n", c.Title, c.Code, c.Source)
+		fmt.Fprintf(w, "Checked against “%s”, code %s, from %s.\n", c.Title, c.CodeAndMark(), c.Source)
 	}
 	for _, c := range t.Offered {
 		fmt.Fprintf(w, "Not used: “%s” in %s. If it is your own, give it with -challenge.\n", c.Title, c.Source)
@@ -117,6 +117,10 @@ func printGradeSummary(w io.Writer, t *table.Table, isCSV bool) {
 			note.Text += howToDecide[note.About]
 		}
 		fmt.Fprintln(w, note.Text)
+	}
+	if c := t.Claims; c != nil && c.IsOpen {
+		fmt.Fprintf(w, "\nQuestion. %s\nTo give the points, add -also-meanings %s. To refuse them, add -also-meanings %s.\n",
+			c.Question(), strings.Join(c.Releases, " -also-meanings "), table.NoOtherMeanings)
 	}
 	if book := t.Gradebook; book != nil {
 		fmt.Fprint(w, formatQuestions(book), formatGradeColumns(book))

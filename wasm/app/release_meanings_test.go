@@ -12,6 +12,7 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/internal/pagetest"
 )
@@ -140,4 +141,79 @@ func TestAStoredSolutionStaysOne(t *testing.T) {
 	x = pagetest.NewBrowser().Open(t, "", "")
 	x.Send(app.FileOpened{Name: "homework.txt", Content: []byte(text)})
 	require.Equal(t, script.MeaningsToday, x.Challenges.Source().Meanings, "without a solution, a file has today's meanings")
+}
+
+// download runs an action, and returns the text of the file that it saves.
+func download(t *testing.T, x *pagetest.Tab, id action.ID) string {
+	x.Window.TakeRequests()
+	require.NoError(t, x.Update(app.Act{ID: id}))
+	for _, request := range x.Window.TakeRequests() {
+		if file, is := request.(browser.Download); is {
+			return string(file.Bytes)
+		}
+	}
+	require.FailNow(t, "nothing was saved", id)
+	return ""
+}
+
+// With the meanings of 1.7, the end of the random faults restarts S1.
+func TestEveryCopyForOthersHasAMarkAndKeepsTheOriginals(t *testing.T) {
+	t.Parallel()
+	const setup = "# private\nglassraft 1\nadd-nodes 3 voters=(1,2,3)\nhostility rough for=1s\ncrash 1\nrun for 2s\n"
+	for text, saves := range map[string][]action.ID{
+		setup + "say Is S1 up?\n": {action.SaveSharedLesson, action.SaveLesson},
+		setup + "challenge Crash S2.\nreach S2 is down | not S2.up\nallow crash 2\n": {action.SaveChallenge},
+	} {
+		oldLink, err := link.WrapLesson(script.Meanings17, text)
+		require.NoError(t, err)
+		for name, row := range map[string]struct {
+			x    *pagetest.Tab
+			want script.Meanings
+		}{
+			"a file":        {openText(t, text), script.MeaningsToday},
+			"a marked file": {openText(t, script.WithMark(text, script.Meanings17)), script.Meanings17},
+			"a link":        {openFragment(t, oldLink.At(1)), script.Meanings17},
+		} {
+			fragment := row.x.Lessons.Player().Link.At(1)
+			if row.x.Challenges.IsOpen() {
+				fragment = row.x.Challenges.Link()
+			}
+			_, _, mark, err := link.UnwrapLesson(fragment)
+			require.NoError(t, err)
+			require.Equal(t, row.want, mark, name)
+
+			row.x.Act(action.Share, "")
+			for _, id := range saves {
+				copied := download(t, row.x, id)
+				require.Contains(t, copied, "glassraft 1\n"+script.Mark(row.want), "%s, %s", name, id)
+				require.Equal(t, row.want == script.Meanings17, openText(t, copied).Session.Frame.Nodes[0].Up, "%s, %s", name, id)
+			}
+		}
+	}
+}
+
+func openText(t *testing.T, text string) *pagetest.Tab {
+	x := openFragment(t, "")
+	x.Send(app.FileOpened{Name: "homework.txt", Content: []byte(text)})
+	return x
+}
+
+func TestAnAttemptContinuesWhenItsChallengeGetsAMark(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\nchallenge Elect S2.\nadd-nodes 3 voters=(1,2,3)\nreach S2 leads | leader = S2\nallow campaign any\n"
+	x := openText(t, text)
+	pagetest.MakeMoves(t, x.Model, "campaign 2")
+	x.Send(app.FileOpened{Name: "homework.txt", Content: []byte(script.WithMark(text, script.Meanings17))})
+	require.Equal(t, script.Meanings17, x.Challenges.Source().Meanings)
+	require.Equal(t, 1, x.Challenges.Attempt().Count)
+}
+
+func TestAChallengeFromALinkIsGradedAndSavedWithTheLinksMark(t *testing.T) {
+	t.Parallel()
+	packed, err := link.WrapLesson(script.Meanings18, frozen(t, meaningsSamples+"challenges/every-up.txt"))
+	require.NoError(t, err)
+	x := openFragment(t, packed.At(1))
+	require.Contains(t, download(t, x, action.SaveRun), "\nmeanings 1.8\n")
+	x.Act(action.GradeResults, "")
+	require.Contains(t, x.Grades.Own[0].Script, "\nmeanings 1.8\n")
 }

@@ -21,6 +21,9 @@ type challengeSet struct {
 	unknown int               // the number of results for challenges that aren't in list
 	played  Played
 
+	alsoMeanings []string      // Settings.AlsoMeanings
+	claims       *table.Claims // nil until a result needs other meanings than its challenge's
+
 	linked    func(name string) string // Input.Linked
 	hasLinked bool                     // the teacher has linked to a challenge of the course
 }
@@ -28,16 +31,16 @@ type challengeSet struct {
 // knownChallenge is a member of a challengeSet.
 type knownChallenge struct {
 	*parsedScript
-	source     say.Text
-	original   *knownChallenge // an earlier challenge of the teacher's that this one is a copy of, and that counts instead
-	ofCourse   bool
-	challenge  *challenge.Challenge                     // for a course challenge, nil until a result needs it
-	playerText string                                   // caches challenge.Text
-	versions   map[script.Meanings]*challenge.Challenge // see versionsFor
+	source      say.Text
+	original    *knownChallenge // an earlier challenge of the teacher's that this one is a copy of, and that counts instead
+	ofCourse    bool
+	challenge   *challenge.Challenge                     // for a course challenge, nil until a result needs it
+	versions    map[script.Meanings]*challenge.Challenge // caches version
+	playerTexts map[script.Meanings]string               // caches Challenge.MarkedText for each version
 }
 
 func newChallenges(in Input) (*challengeSet, error) {
-	s := &challengeSet{linked: in.Linked, played: in.Played}
+	s := &challengeSet{linked: in.Linked, played: in.Played, alsoMeanings: in.AlsoMeanings}
 	if s.played == nil {
 		s.played = Played{}
 	}
@@ -117,14 +120,21 @@ func (s *challengeSet) addScript(source, text string) error {
 		return say.Error("it is a result, and its copy of the challenge may be altered; give your own file or link")
 	}
 	k := &knownChallenge{parsedScript: parsed, source: source, original: s.ownCopyOf(parsed)}
-	if k.original == nil {
-		// Old homework can be graded even if its setup fails today.
-		candidates := append(script.MeaningsToday.Candidates(), script.MeaningsUnknown.Candidates()...)
-		if k.challenge, err = challenge.ParseFor(text, candidates, nil, nil); err != nil {
-			return err
-		}
-	}
 	s.list = append(s.list, k)
+	if k.original != nil {
+		return k.original.takeMarkOf(k)
+	}
+	return k.parse()
+}
+
+// parse sets k.challenge. Old homework without a mark can be graded even if its setup fails today.
+func (k *knownChallenge) parse() (err error) {
+	candidates := []script.Meanings{script.MeaningsToday, script.Meanings18, script.Meanings17, script.Meanings16}
+	if k.challenge, err = challenge.ParseFor(k.text, candidates, nil, nil); err != nil {
+		return err
+	}
+	k.versions = map[script.Meanings]*challenge.Challenge{k.challenge.Meanings(): k.challenge}
+	k.playerTexts = map[script.Meanings]string{}
 	return nil
 }
 
@@ -184,8 +194,7 @@ func (k *knownChallenge) load() {
 	if k.challenge != nil {
 		return
 	}
-	var err error
-	if k.challenge, err = challenge.Parse(k.text); err != nil {
+	if err := k.parse(); err != nil {
 		panic("invariant: the course's challenges can be played: " + err.Error())
 	}
 }
@@ -203,7 +212,7 @@ func (s *challengeSet) describe() (list []table.Challenge) {
 	for _, k := range s.list {
 		if k.challenge != nil {
 			source := clean(k.source, sourceLengthMax)
-			c := table.Challenge{Title: k.title, Code: k.Code(), Source: source}
+			c := table.Challenge{Title: k.title, Code: k.Code(), Mark: k.mark.String(), Source: source}
 			if k.ofCourse {
 				c.Script = k.text
 			}

@@ -38,7 +38,8 @@
 //
 // Start with Grade in grade.go. The other main files are:
 //
-//   - Challenges: challenges.go loads them, play.go replays the moves, and identical.go finds equal solutions.
+//   - Challenges: challenges.go loads them, play.go replays the moves, meanings.go decides which release's meanings
+//     count, and identical.go finds equal solutions.
 //   - Finding submissions: reader.go and collect.go, and a file for each format, such as archive.go or workbook.go.
 //   - Uploaders and senders: platforms.go reads LMS file names, and columns.go and headings.go interpret spreadsheets.
 //   - The class list: class.go and class_rows.go parse it, and roster.go and roster_names.go index it.

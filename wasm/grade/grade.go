@@ -49,7 +49,7 @@ func Grade(in Input) (*table.Table, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := validateEncoding(in.Encoding); err != nil {
+	if err := cmp.Or(validateEncoding(in.Encoding), validateAlsoMeanings(in.AlsoMeanings)); err != nil {
 		return nil, err
 	}
 	r := newReader(in.Settings)
@@ -97,7 +97,7 @@ func Grade(in Input) (*table.Table, error) {
 	for _, each := range all {
 		t.Rows = append(t.Rows, each.row)
 	}
-	t.Unreadable = listUnreadable(all)
+	t.Unreadable, t.Claims = listUnreadable(all), set.claims
 	if students != nil && set.hasOwn() {
 		t.Gradebook = r.makeGradebook(students, set, all)
 		t.Gradebook.Unreadable = len(t.Unreadable)
@@ -191,13 +191,21 @@ func (s *challengeSet) judge(c *checked) say.Text {
 		}
 		return "Unknown challenge: it is not one of those given."
 	case altered:
-		row.Differences, row.Script = parsed.Differences(k.Definition), k.scriptWith(parsed)
+		row.Differences, row.Script = parsed.Differences(k.Definition), k.scriptWith(parsed, k.challenge.Meanings())
 		return describeAlteration(row.Differences)
 	}
 	c.outcome = s.played.of(k.text)[parsed.outcomeKey()]
-	row.Challenge, row.Script = s.label(k), k.scriptWith(parsed)
-	row.Checked, row.Solved, row.Moves = true, c.outcome.Solved, c.outcome.Moves
-	return c.outcome.Note
+	note := c.outcome.Note
+	if c.outcome.Claimed != nil {
+		note = s.judgeClaim(c)
+	}
+	shown := c.outcome
+	if row.IsUndecided {
+		shown = c.outcome.Claimed
+	}
+	row.Challenge, row.Script = s.label(k), k.scriptWith(parsed, shown.Meanings)
+	row.Checked, row.Solved, row.Moves = true, c.outcome.Solved, shown.Moves
+	return note
 }
 
 // typedNameDiffers reports whether the uploader or sender is known, and the typed name matches neither them nor a
@@ -217,10 +225,10 @@ func describeAlteration(differences string) string {
 	return say.Fill("The challenge was altered: it differs in {differences}.", differences)
 }
 
-// scriptWith returns the teacher's challenge with a student's meanings and moves.
-func (k *knownChallenge) scriptWith(result *parsedScript) string {
-	if k.playerText == "" {
-		k.playerText = k.challenge.Text()
+// scriptWith returns the teacher's challenge with a student's moves, and the meanings with which to replay them.
+func (k *knownChallenge) scriptWith(result *parsedScript, m script.Meanings) string {
+	if k.playerTexts[m] == "" {
+		k.playerTexts[m] = k.version(m).MarkedText()
 	}
-	return script.WithMark(k.playerText, result.mark) + result.result.String() + "\n"
+	return k.playerTexts[m] + result.result.String() + "\n"
 }

@@ -133,6 +133,7 @@ func (g *gradebook) listUpload(book *table.Gradebook, r *checked) {
 	}
 	if r.mayHoldResult() || len(m.students) == 0 || m.basis == basisTeacher {
 		u := table.Upload{Key: r.key, Who: r.row.Who, Source: source, Why: why, Students: m.students, Likely: likely, IsAssigned: m.basis == basisTeacher}
+		u.IsUndecided = r.row.IsUndecided
 		if m.batchKey != "" && len(r.teamMates) == 0 {
 			u.Reason, u.Why = m.batchKey, m.why
 		}
@@ -156,6 +157,10 @@ func (g *gradebook) partnersToAskAbout(r *checked) []int {
 func (r *checked) mayBeFor(a assignment) bool {
 	return r.isDamaged || r.isResult() && r.challenge == a.knownChallenge
 }
+
+func (r *checked) isDecided() bool { return r.row.Checked && !r.row.IsUndecided }
+
+func (r *checked) maySolve() bool { return r.row.Solved || r.row.IsUndecided }
 
 func (r *checked) isQuiz() bool { return r.outcome != nil && r.outcome.HasSeed }
 
@@ -200,9 +205,9 @@ func (g *gradebook) grade(i int) table.Student {
 }
 
 // isUndecided reports whether a student may have solved a challenge without getting the points: a result of theirs
-// wasn't counted, or a solution that may be theirs waits for the teacher.
+// wasn't counted or is undecided, or a solution that may be theirs waits for the teacher.
 func (g *gradebook) isUndecided(student int, a assignment) bool {
-	isUncounted := func(r *checked) bool { return r.mayBeFor(a) && !r.row.Checked }
-	isWaiting := func(r *checked) bool { return r.mayBeFor(a) && r.row.Solved && len(r.match.students) == 0 }
+	isUncounted := func(r *checked) bool { return r.mayBeFor(a) && !r.isDecided() }
+	isWaiting := func(r *checked) bool { return r.mayBeFor(a) && r.maySolve() && len(r.match.students) == 0 }
 	return slices.ContainsFunc(g.handedIn[student], isUncounted) || slices.ContainsFunc(g.mentionedIn[student], isWaiting)
 }

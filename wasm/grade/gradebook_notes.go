@@ -84,7 +84,9 @@ func (g *gradebook) describeOthers(i int) (notes []string) {
 		isSet := r.isResult() && r.challenge != nil && !r.challenge.ofCourse
 		isPaperwork := hasResult && r.parsed == nil && !r.mayHoldResult()
 		switch {
-		case isSet && r.row.Checked, isPaperwork, len(notes) == notesPerKindMax:
+		case isSet && r.isDecided(), isPaperwork, len(notes) == notesPerKindMax:
+		case isSet && r.row.IsUndecided:
+			notes = append(notes, say.Fill("{name}: {value}", r.row.Source, r.row.Note))
 		case isSet:
 			notes = append(notes, say.Fill("{source} wasn't counted. {reason}", r.row.Source, describeAlteration(r.row.Differences)))
 		case r.isResult():

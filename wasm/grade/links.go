@@ -73,7 +73,7 @@ func unpack(fragment, prefix string) (l foundScript) {
 	if prefix == resultPrefix {
 		l.text, l.err = link.UnwrapResult(fragment)
 	} else {
-		l.text, _, _, l.err = link.UnwrapLesson(fragment)
+		l.text, l.err = link.UnwrapMarked(fragment)
 	}
 	l.cost = len(l.text)
 	if errors.Is(l.err, link.ErrContentTooLong) {

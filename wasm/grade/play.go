@@ -20,6 +20,10 @@ type Outcome struct {
 	Moves       int
 	Note        say.Text
 	Explanation say.Text // why students who work alone may well find the same solution
+	Meanings    script.Meanings
+	// Claimed is set if the moves solve the challenge only with the meanings that the result claims. It is the outcome
+	// with those, and counts only if the teacher says so.
+	Claimed *Outcome
 }
 
 // Played caches outcomes, keyed by the challenge's script and then by parsedScript.outcomeKey.
@@ -45,8 +49,8 @@ func (s *challengeSet) playAll(submissions []submission, each func(count int, pl
 		if k, altered := s.find(sub.parsed); k != nil && !altered && s.played.of(k.text)[key] == nil {
 			o := &Outcome{}
 			s.played.of(k.text)[key] = o
-			own, today := k.versionsFor(sub.parsed.mark), k.versionsFor(script.MeaningsToday)
-			plays = append(plays, func() { *o = *k.play(sub.parsed.result.Lines, own, today) })
+			versions := k.versionsFor(sub.parsed.mark)
+			plays = append(plays, func() { *o = *k.play(sub.parsed.result.Lines, versions) })
 		}
 	}
 	if each != nil {
@@ -63,39 +67,44 @@ func keyOf(moves []string) string { return strings.Join(moves, "\n") }
 // outcomeKey returns a result's mark, and its moves as the student wrote them.
 func (p *parsedScript) outcomeKey() string { return p.mark.String() + "\n" + keyOf(p.result.Lines) }
 
-// versionsFor returns the challenge with each of the meanings that a result with a mark may have, unless its setup
-// fails with them.
+// versionsFor returns the challenge with its own meanings, and then with the others that a result with a mark claims.
+// It leaves out a version whose setup fails.
 func (k *knownChallenge) versionsFor(mark script.Meanings) (list []*challenge.Challenge) {
-	if k.versions == nil {
-		k.versions = map[script.Meanings]*challenge.Challenge{k.challenge.Meanings(): k.challenge}
-	}
-	for _, m := range mark.Candidates() {
-		c, isKnown := k.versions[m]
-		if !isKnown {
-			c, _ = challenge.ParseAs(m, k.text)
-			k.versions[m] = c
-		}
-		if c != nil {
+	for _, m := range append(k.meanings().Candidates(), mark.Candidates()...) {
+		if c := k.version(m); c != nil && !slices.Contains(list, c) {
 			list = append(list, c)
 		}
 	}
 	return list
 }
 
-// play plays moves on the teacher's challenge. own and today come from versionsFor. It changes nothing, so several calls
-// can run at once.
-func (k *knownChallenge) play(moves []string, own, today []*challenge.Challenge) *Outcome {
-	if len(own) == 0 {
-		return &Outcome{Note: "The challenge’s setup fails in the release of Glassraft that made this result."}
+// version returns the challenge with some meanings, or nil if its setup fails with them.
+func (k *knownChallenge) version(m script.Meanings) *challenge.Challenge {
+	c, isKnown := k.versions[m]
+	if !isKnown {
+		c, _ = challenge.Parse(script.WithMark(k.text, m))
+		k.versions[m] = c
 	}
-	a, err := challenge.ReplayBest(own, moves)
-	o := k.outcomeOf(moves, a, err)
-	if o.Solved && a.Challenge.Meanings() != script.MeaningsToday {
-		if !challenge.IsSolution(challenge.ReplayBest(today, moves)) {
-			o.Note = say.Fill("These moves solve it in release {number} of Glassraft, but not in this one.", a.Challenge.Meanings().String())
+	return c
+}
+
+// play plays moves on the versions from versionsFor. It changes nothing, so several calls can run at once.
+func (k *knownChallenge) play(moves []string, versions []*challenge.Challenge) *Outcome {
+	own := &Outcome{Meanings: k.challenge.Meanings(), Note: "The challenge’s setup fails in this release of Glassraft."}
+	for _, c := range versions {
+		a, err := c.Replay(moves)
+		o := k.outcomeOf(moves, a, err)
+		o.Meanings = c.Meanings()
+		if o.Meanings == k.meanings() {
+			own = o
+		} else if o.Solved {
+			own.Claimed = o
+		}
+		if o.Solved {
+			break
 		}
 	}
-	return o
+	return own
 }
 
 // outcomeOf describes what challenge.Challenge.Replay has returned for some moves.

@@ -17,7 +17,7 @@ type parsedScript struct {
 	text   string
 	title  string          // cleaned for display
 	result *script.Moves   // nil for a challenge
-	mark   script.Meanings // the meanings that a result records
+	mark   script.Meanings // script.MeaningsUnknown if there is none
 }
 
 var errNoChallenge = say.Error("it is a script, but neither a challenge nor a result")

@@ -49,7 +49,7 @@ func (g *gradebook) resultOf(students []int, a assignment, claimant int) (best *
 			isTheirs := slices.Contains(r.match.students, i) || slices.Contains(r.match.likely, i)
 			named := slices.Concat(r.match.students, r.match.likely, r.match.partners)
 			isClosed := len(r.match.partners) > 0 && !slices.Contains(named, claimant)
-			if isTheirs && !isClosed && r.mayBeFor(a) && (best == nil || r.row.Solved && !best.row.Solved) {
+			if isTheirs && !isClosed && r.mayBeFor(a) && (best == nil || r.maySolve() && !best.maySolve()) {
 				best = r
 			}
 		}

@@ -58,9 +58,12 @@ func (r Record) file() browser.Download {
 	if a == nil {
 		return browser.Download{Name: r.fileName(".graft"), Type: "application/octet-stream", Bytes: r.Run}
 	}
-	text := a.Text // An own challenge without moves is saved as it is, and so is somebody else's result.
-	if c, err := challenge.ParseFor(a.Text, a.MadeWith().Candidates(), a.Moves, nil); err == nil && c.Result == nil && (len(a.Moves) > 0 || a.Name != "") {
-		text = c.ResultOf(a.Player, a.Moves)
+	text := a.Text // Somebody else's result is saved as it is.
+	if c, err := challenge.ParseFor(a.Text, a.MadeWith().Candidates(), a.Moves, nil); err == nil && c.Result == nil {
+		text = a.MarkedText() // An own challenge without moves keeps its comments and its solution.
+		if len(a.Moves) > 0 || a.Name != "" {
+			text = c.ResultOf(a.Player, a.Moves)
+		}
 	}
 	name := fmt.Sprintf("challenge-%d-moves-%04x.txt", len(a.Moves), uint16(crc32.ChecksumIEEE([]byte(text))))
 	return browser.Download{Name: name, Type: "text/plain", Bytes: []byte(text)}

@@ -45,6 +45,18 @@ func WrapScript(text string, events int) (string, error) {
 // IsLesson reports whether a fragment starts like a link with the text of a lesson, a challenge or another script.
 func IsLesson(fragment string) bool { return hasPrefix(fragment, lessonPrefix, lessonVersion) }
 
+// UnwrapMarked is like UnwrapLesson, but returns the lesson as a file, which has the link's mark unless it has its own.
+func UnwrapMarked(fragment string) (string, error) {
+	text, _, m, err := UnwrapLesson(fragment)
+	if err != nil {
+		return "", err
+	}
+	if f, err := script.ParseAs(m.Candidates()[0], text); err == nil && f.MarkedMeanings() != script.MeaningsUnknown {
+		return text, nil
+	}
+	return script.WithMark(text, m), nil
+}
+
 // UnwrapLesson returns the text of the lesson in a fragment, the link's step, and the lesson's meanings. These are
 // unknown if the link is from release 1.7 or earlier. It returns ErrBroken if the link cannot be opened.
 func UnwrapLesson(fragment string) (text string, step int, m script.Meanings, err error) {

@@ -14,6 +14,7 @@ type Upload struct {
 	Likely      []int  // who gets no credit unless the teacher confirms it
 	Why         string // why nobody is credited, or what the teacher should check
 	IsAssigned  bool   // the teacher has chosen the students
+	IsUndecided bool   // as in Row
 	// Reason is the same for questions that have the same kinds of doubt, and isn't for display. It is "" unless the
 	// upload points to one student and nobody else. It remains after the teacher has accepted that student.
 	Reason string
@@ -69,7 +70,7 @@ func (g *Gradebook) Batches() (batches [][]int) {
 
 func (g *Gradebook) countWaiting() (count int) {
 	for i := range g.Uploads {
-		if g.Uploads[i].IsWaiting() {
+		if u := &g.Uploads[i]; u.IsWaiting() || u.IsUndecided {
 			count++
 		}
 	}

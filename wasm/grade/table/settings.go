@@ -10,7 +10,10 @@ type Settings struct {
 	Encoding             string // of the files that aren't Unicode
 
 	Assigned []Assigned `json:",omitempty"`
-	Fills    []Fill     `json:",omitempty"` // one for each of the teacher's challenges, in order
+	// AlsoMeanings answers the question of Table.Claims. It lists the releases to accept, such as "1.7". NoOtherMeanings
+	// rejects all that it doesn't list.
+	AlsoMeanings []string `json:",omitempty"`
+	Fills        []Fill   `json:",omitempty"` // one for each of the teacher's challenges, in order
 }
 
 // Assigned is a manual match. It credits a submission to students, overriding the automatic match.

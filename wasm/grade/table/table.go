@@ -1,6 +1,7 @@
 package table
 
 import (
+	"slices"
 	"strconv"
 
 	"glassraft/core/say"
@@ -22,6 +23,7 @@ type Table struct {
 	Rows       []Row
 	Unknown    int // the number of results whose challenge is missing
 	Unreadable []Unreadable
+	Claims     *Claims // nil if there are none
 
 	Notes     []Note
 	Columns   []string   // the columns of the sheets with results, as Settings names them
@@ -42,8 +44,17 @@ func withUnreadable(count int, summary string) string {
 // Challenge describes a challenge, so that the teacher can see what the results were checked against.
 type Challenge struct {
 	Title, Code, Source string // Code is "" for an offered challenge
+	Mark                string // the release in the challenge's mark, or ""
 	Why                 string // for an offered challenge: why it was not used
 	Script              string // the text of an offered challenge, or of a course challenge that wasn't assigned
+}
+
+// CodeAndMark returns the challenge's code, and its mark if it has one.
+func (c *Challenge) CodeAndMark() string {
+	if c.Mark == "" {
+		return c.Code
+	}
+	return c.Code + ", meanings " + c.Mark
 }
 
 // Row describes one submission.
@@ -54,6 +65,7 @@ type Row struct {
 	Unknown        bool   // the teacher's challenge is missing
 	Differences    string // which parts of the student's copy of the challenge were altered, or ""
 	Solved         bool
+	IsUndecided    bool // the result is one of Table.Claims, and the teacher hasn't answered
 	Moves          int
 	Identical      string // a label shared by solutions with the same moves; "" if this one is unique
 	Note           string
@@ -65,9 +77,12 @@ type Row struct {
 func (r *Row) Cells() [len(Headings)]string {
 	// Translators: whether a student has solved a challenge.
 	var solved, moves say.Text = "no", ""
-	if r.Solved {
+	switch {
+	case r.Solved:
 		solved = "yes"
-	} else if !r.Checked {
+	case r.IsUndecided:
+		solved = "undecided"
+	case !r.Checked:
 		solved = "not counted"
 	}
 	if r.Checked {
@@ -78,17 +93,31 @@ func (r *Row) Cells() [len(Headings)]string {
 
 // Summary counts the rows of each kind.
 func (t *Table) Summary() string {
-	var solved, checked int
+	var solved, unsolved, undecided, uncounted int
 	for i := range t.Rows {
-		if t.Rows[i].Checked {
-			checked++
-		}
-		if t.Rows[i].Solved {
+		switch r := &t.Rows[i]; {
+		case r.Solved:
 			solved++
+		case r.IsUndecided:
+			undecided++
+		case r.Checked:
+			unsolved++
+		default:
+			uncounted++
 		}
 	}
-	summary := say.Fill("{solved} solved, {unsolved} not solved, {uncounted} not counted", solved, checked-solved, len(t.Rows)-checked)
+	summary := say.Fill("{solved} solved, {unsolved} not solved, {uncounted} not counted", solved, unsolved, uncounted)
+	if undecided > 0 {
+		summary = say.Fill("{summary}, {undecided} undecided", summary, undecided)
+	}
 	return withUnreadable(len(t.Unreadable), summary)
+}
+
+// HasOpenQuestion reports whether a grade or a name may still change when the teacher answers.
+func (t *Table) HasOpenQuestion() bool {
+	hasOpenClaim := t.Claims != nil && t.Claims.IsOpen
+	hasOpenMatch := t.Gradebook != nil && t.Gradebook.countWaiting() > 0
+	return hasOpenClaim || hasOpenMatch || slices.ContainsFunc(t.Notes, func(n Note) bool { return n.Asks })
 }
 
 // Answer is what the worker sends to the web app, as JSON.

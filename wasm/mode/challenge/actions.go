@@ -134,7 +134,7 @@ func (m *Model) Actions() []action.Action {
 		{
 			ID: action.SaveFullChallenge, Label: "Save your full copy", Help: "Save the challenge with its solution and comments, to edit it later",
 			Enabled: m.HasPrivateText,
-			Do:      action.Simple(func() { m.saveFile("full", m.Source().Text) }),
+			Do:      action.Simple(func() { m.saveFile("full", m.Mode().saved.MarkedText()) }),
 		},
 		{
 			ID: action.TryChallenge, Label: "Try it yourself", Help: "Play the challenge of this result",

@@ -55,7 +55,7 @@ func New(
 type Source struct {
 	Text string
 	Name string // the challenge's name in the course; "" if it is not part of the course
-	// Meanings are today's, except in a challenge from a link or a saved attempt. A result has its own.
+	// Meanings are today's, except in a challenge from a link or a saved attempt. A mark in Text overrides them, and a result has its own.
 	Meanings script.Meanings
 }
 

@@ -75,7 +75,7 @@ func (m *Model) OwnTexts() (texts []string) {
 	}
 	for _, a := range attempts {
 		if a != nil && a.Name == "" {
-			texts = append(texts, a.Text)
+			texts = append(texts, a.MarkedText())
 		}
 	}
 	return texts
@@ -167,15 +167,15 @@ func (m *Model) Link() string {
 		fragment, _ := link.WrapResult(s.source.Text)
 		return fragment
 	}
-	packed, _ := link.WrapLesson(s.Challenge.Meanings(), m.SharedText())
+	packed, _ := link.WrapLesson(s.Challenge.Meanings(), s.Challenge.Text())
 	return packed.At(1)
 }
 
-// SharedText returns the script of the open challenge for other players, without its solution, shortcuts (tempting
-// wrong solutions) and comments. A result is returned unchanged.
+// SharedText returns the script of the open challenge for other players. It has a mark, but no solution, shortcuts
+// (tempting wrong solutions) or comments. A result is returned unchanged.
 func (m *Model) SharedText() string {
 	if s := m.Mode(); s.Result == nil {
-		return s.Challenge.Text()
+		return s.Challenge.MarkedText()
 	}
 	return m.Source().Text
 }

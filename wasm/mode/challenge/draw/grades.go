@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"glassraft/core/say"
 	"glassraft/wasm/app"
@@ -88,7 +89,7 @@ func drawGradeInputs(b *ui.Builder, m *app.Model) {
 	drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseClass, "Choose your class list …", "")
 	if !hasRows || slices.ContainsFunc(t.Rows, func(r table.Row) bool { return r.Unknown || r.Differences != "" }) {
 		for i, c := range g.Own {
-			label := say.Fill("Use “{title}” ({code})", say.Verbatim(ui.Clip(c.Title, 40)), c.Code)
+			label := say.Fill("Use “{title}” ({code})", say.Verbatim(ui.Clip(c.Title, 40)), say.Verbatim(c.CodeAndMark()))
 			drawGradesButton(b, ways, action.GradeAgainstOwn, strconv.Itoa(i), label, "own")
 		}
 	}
@@ -124,7 +125,7 @@ func drawGradedChallenges(b *ui.Builder, t *table.Answer) {
 		key := b.Add(list, "grades.used."+strconv.Itoa(i), "li", "data-testid", "grades-challenge")
 		b.Text(key, key+".title", "strong", say.Fill("Checked against “{title}”", c.Title))
 		b.Text(key, key+".source", "span", say.Fill("from {source}", c.Source))
-		b.Text(key, key+".code", "code", say.Shown(say.Fill("code {code}", c.Code)), "title", challengeCodeHelp)
+		b.Text(key, key+".code", "code", say.Shown(say.Fill("code {code}", say.Verbatim(c.CodeAndMark()))), "title", challengeCodeHelp)
 		if hasClass && c.Script != "" {
 			drawGradesButton(b, key, action.GradeAsSet, strconv.Itoa(i), "Add to the gradebook", "")
 		}
@@ -138,9 +139,26 @@ func drawGradedChallenges(b *ui.Builder, t *table.Answer) {
 		b.Text(list, "grades.missing", "li", say.Count(t.Unknown, "The challenge of {n} result is missing. Choose its file, or give its link.", "The challenge of {n} results is missing. Choose its file, or give its link."),
 			"class", "asks", "data-testid", "grades-missing")
 	}
+	if t.Claims != nil {
+		drawClaims(b, list, t)
+	}
 	for i, note := range t.Notes {
 		b.Text(list, "grades.note."+strconv.Itoa(i), "li", note.Text, "class", ui.Either(note.Asks, "asks", "read"), "data-testid", "grades-note")
 	}
+}
+
+// drawClaims asks about the results that need another release's meanings. The question stays after it has been
+// answered, so that the teacher can change the answer.
+func drawClaims(b *ui.Builder, list string, t *table.Answer) {
+	key := b.Add(list, "grades.claims", "li", "class", ui.Either(t.Claims.IsOpen, "asks", "read"), "data-testid", "grades-claims")
+	b.Text(key, key+".text", "span", t.Claims.Question())
+	drawAnswer := func(name string, label say.Text, releases []string) {
+		isChosen := !t.Claims.IsOpen && slices.Contains(t.Settings.AlsoMeanings, releases[0])
+		b.Text(key, key+"."+name, "button", label, "type", "button", "aria-pressed", strconv.FormatBool(isChosen),
+			"data-act", string(action.GradeMeanings), "data-arg", strings.Join(releases, " "), "data-testid", "grade-meanings-"+name)
+	}
+	drawAnswer("yes", "Give the points", t.Claims.Releases)
+	drawAnswer("no", "Give no points", []string{table.NoOtherMeanings})
 }
 
 // drawGradeSettings draws the menus that override the worker's guesses about columns, and the menu of encodings.
@@ -191,7 +209,7 @@ func drawGradeRows(b *ui.Builder, rows []table.Row) {
 	b.Add("grades.table", "grades.body", "tbody")
 	for i := range min(len(rows), gradeRowsMax) {
 		row, number := &rows[i], strconv.Itoa(i)
-		key := b.Add("grades.body", "grades."+number, "tr", "class", ui.When(row.Solved, "passed")+ui.When(!row.Checked && !row.Unknown, "refused"), "data-testid", "grades-row")
+		key := b.Add("grades.body", "grades."+number, "tr", "class", ui.When(row.Solved, "passed")+ui.When(row.IsUndecided, "doubtful")+ui.When(!row.Checked && !row.Unknown, "refused"), "data-testid", "grades-row")
 		cells := row.Cells()
 		b.Text(key, key+".who", "th", ui.When(row.Script == "", row.Who), "scope", "row", "translate", "no")
 		if row.Script != "" {

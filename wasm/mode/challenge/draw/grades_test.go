@@ -364,3 +364,35 @@ func TestABatchOfQuestionsIsAcceptedTogether(t *testing.T) {
 	p.click("grade-confirm-all-0") // It now undoes the batch.
 	require.Equal(t, []table.Assigned{{Source: "b", Students: []string{"008"}}, {Source: "d"}}, p.Grades.Table.Settings.Assigned)
 }
+
+func TestTheDialogAsksOnceAboutResultsThatNeedOtherMeanings(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	show := func(answer ...string) {
+		claims := &table.Claims{Results: 2, Releases: []string{"1.6", "1.7"}, IsOpen: len(answer) == 0}
+		rows := []table.Row{{Who: "A", Checked: true, IsUndecided: claims.IsOpen}}
+		text, err := json.Marshal(table.Answer{Claims: claims, Rows: rows, Settings: table.Settings{AlsoMeanings: answer}})
+		require.NoError(t, err)
+		require.NoError(t, m.Update(app.Graded{Answer: text}))
+	}
+	find := func(key string) vdom.Element {
+		e, ok := scenetest.Find(scene.Draw(m), key)
+		require.True(t, ok, key)
+		return e
+	}
+	require.NoError(t, m.Update(app.Grading{}))
+	show()
+	require.Contains(t, find("grades.claims.text").Text, "2 results solve their challenge only in release 1.6 or 1.7")
+	require.Equal(t, "0 solved, 0 not solved, 0 not counted, 1 undecided", find("grades.status").Text)
+	for key, answer := range map[string][]string{"grades.claims.yes": {"1.6", "1.7"}, "grades.claims.no": {table.NoOtherMeanings}} {
+		button := find(key)
+		require.Equal(t, "false", scenetest.Attr(button, "aria-pressed"))
+		m.Window.TakeRequests()
+		require.NoError(t, m.Update(app.Act{ID: action.ID(scenetest.Attr(button, "data-act")), Arg: scenetest.Attr(button, "data-arg")}))
+		want, err := json.Marshal(table.Settings{AlsoMeanings: answer})
+		require.NoError(t, err)
+		require.Contains(t, m.Window.TakeRequests(), browser.GradeWith{Settings: string(want)})
+		show(answer...)
+		require.Equal(t, "true", scenetest.Attr(find(key), "aria-pressed"))
+	}
+}

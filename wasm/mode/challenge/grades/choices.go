@@ -22,6 +22,7 @@ func (m *Model) choiceActions() []action.Action {
 		m.setting(action.GradeNameColumn, "Choose the column with the names", func(s *table.Settings) *string { return &s.NameColumn }),
 		m.setting(action.GradeIDColumn, "Choose the column with the ids", func(s *table.Settings) *string { return &s.IDColumn }),
 		m.setting(action.GradeEncoding, "Choose the encoding of the files", func(s *table.Settings) *string { return &s.Encoding }),
+		{ID: action.GradeMeanings, Help: "Answer this question", Enabled: m.hasTable, Do: m.chooseMeanings},
 		{ID: action.GradePick, Help: "Choose a result to give to other students", Enabled: m.hasGradebook, Do: action.IntArg(m.pick)},
 		{ID: action.GradeAssign, Help: "Give this result to a student", Enabled: m.hasGradebook, Do: m.assign},
 		{ID: action.GradeAccept, Help: "Answer this question", Enabled: m.hasGradebook, Do: m.accept},
@@ -50,6 +51,11 @@ func (m *Model) setting(id action.ID, help say.Text, field func(*table.Settings)
 		}
 		return m.change(func(s *table.Settings) { *field(s) = value })
 	}}
+}
+
+// chooseMeanings answers the question of table.Claims. arg holds the values of Settings.AlsoMeanings.
+func (m *Model) chooseMeanings(arg string) error {
+	return m.change(func(s *table.Settings) { s.AlsoMeanings = strings.Fields(arg) })
 }
 
 // cutIndex splits arg at its first space, and parses the first part as an index. The index is -1 unless it is in the

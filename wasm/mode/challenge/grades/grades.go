@@ -125,7 +125,7 @@ func (m *Model) findOwn() {
 			continue
 		}
 		d := challenge.DefinitionOf(f)
-		own := table.Challenge{Title: d.Title, Code: d.Code(), Source: say.Text("this browser"), Script: text}
+		own := table.Challenge{Title: d.Title, Code: d.Code(), Mark: f.MarkedMeanings().String(), Source: say.Text("this browser"), Script: text}
 		isSame := func(c table.Challenge) bool { return c.Code == own.Code }
 		if slices.ContainsFunc(used, isSame) || slices.ContainsFunc(m.Own, isSame) {
 			continue

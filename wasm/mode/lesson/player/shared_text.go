@@ -3,6 +3,8 @@ package player
 import (
 	"strings"
 	"unicode"
+
+	"glassraft/core/script"
 )
 
 // SharedText returns the script for students: Text without its comments, which are the author's notes.
@@ -29,6 +31,9 @@ func (p *Model) SharedText() string {
 	copyTo(len(lines))
 	return b.String()
 }
+
+// Meanings returns the meanings with which the script is played.
+func (p *Model) Meanings() script.Meanings { return p.file.Meanings }
 
 // HasComments reports whether SharedText leaves anything out.
 func (p *Model) HasComments() bool { return p.file.HasComments() }
