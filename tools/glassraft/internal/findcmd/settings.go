@@ -94,7 +94,7 @@ func (f *findCommand) checkSettingsApply(nodes int) error {
 	}
 	var start *core.Cluster
 	if err := f.world.Play(1, func(r *find.Run) bool { start = r.Cluster; return false }); err != nil {
-		return cli.UsageError("%s can't be replayed with -config %q: %v", f.from, f.config, err)
+		return cli.UsageError("%s can't be replayed with -config %q: %v; put those options in a script instead", f.from, f.config, err)
 	}
 	// A number that agrees with the script keeps the runs from adding more.
 	const advice = "-%s %d has no effect with -from, because %s has %s; remove the flag, or change add-%[1]s in the script"
