@@ -45,7 +45,9 @@ func TestPresentAndShareUseADraftThatAnotherTabHasEdited(t *testing.T) {
 				x.Act(id)
 				if id == action.Share && isLoaded {
 					require.Contains(t, scenetest.Words(x.Model, ""), "without your later changes")
+					require.Empty(t, x.Clip, "the link to the older text isn't copied")
 					x.Act(action.Share, share.Edited)
+					require.Len(t, x.Clip, 1)
 				}
 				require.Equal(t, secondVersion, x.Lessons.Player().Text(), "%s, loaded: %t, notified: %t", id, isLoaded, isNotified)
 				require.Equal(t, []string{secondVersion}, textsOf(x))
@@ -107,6 +109,30 @@ func TestSharingALaterVersionWithAnErrorShowsTheError(t *testing.T) {
 	x.Act(action.Share, share.Edited)
 	require.False(t, x.Dialogs.IsOpen())
 	require.Equal(t, 7, x.Editor.ErrorLine)
+}
+
+func TestSharingADraftWithAnErrorShowsTheErrorAfterAReload(t *testing.T) {
+	t.Parallel()
+	for _, text := range []string{firstVersion, web.ChallengeTemplate} {
+		before := writing(t, pagetest.NewBrowser(), text+"sya Three.\n")
+		x := before.Reload()
+		x.Send(app.RestoreDraft{Draft: before.Draft})
+		err := x.Update(app.Act{ID: action.Share})
+		x.RunRequests()
+		require.Empty(t, x.Clip)
+		require.ErrorContains(t, err, "sya")
+		require.False(t, x.Dialogs.IsOpen())
+	}
+}
+
+func TestShareCopiesNothingIfTheLinkLacksTheEditorsScript(t *testing.T) {
+	t.Parallel()
+	x := writing(t, pagetest.NewBrowser(), "glassraft 1\nadd-nodes 2\n")
+	x.Act(action.Share)
+	require.Contains(t, scenetest.Words(x.Model, ""), "The text in your editor is not part of this.")
+	require.Empty(t, x.Clip)
+	x.Act(action.CopyLink)
+	require.Len(t, x.Clip, 1)
 }
 
 func TestAReopenedTabShowsTheNewestVersion(t *testing.T) {
