@@ -144,7 +144,7 @@ func (m *Model) OnReturned(e autosave.Entry, locked bool) error {
 	switch attempt := record.Attempt; {
 	case attempt != nil: // The user may have made more moves since, and Open finds the latest attempt.
 		return transaction.NoRollback(m.challenges.Open(challenge.SourceOf(attempt)))
-	case e.Value != "" && m.reopen(e, locked):
+	case e.Value != "" && m.reopen(e, locked), m.wasStopped():
 		return nil
 	case at.Fragment != "":
 		return transaction.NoRollback(m.openLink(at.Fragment, ""))
@@ -162,3 +162,7 @@ func (m *Model) reopen(e autosave.Entry, locked bool) bool {
 	m.resume(e, lock)
 	return m.session.History() != before
 }
+
+// wasStopped reports whether the user has pressed Stop during this update. A run that didn't open is then not damaged,
+// so nothing must open instead of it. A notice offers to load it again.
+func (m *Model) wasStopped() bool { return m.session.Watch(m.session.History()) != nil }

@@ -79,10 +79,14 @@ func (m *Model) fetchOwnRun(ids []string) error {
 
 // returnToOwnRun opens the run that fetchOwnRun has asked for.
 func (m *Model) returnToOwnRun(e autosave.Entry, locked bool) error {
-	if e.Value == "" || !m.reopen(e, locked) { // The run is gone or damaged, so try the next one.
-		return m.fetchOwnRun(m.playCandidates[1:])
-	}
+	others := m.playCandidates[1:]
 	m.playCandidates = nil
+	if e.Value == "" || !m.reopen(e, locked) {
+		if m.wasStopped() {
+			return nil
+		}
+		return m.fetchOwnRun(others) // The run is gone or damaged.
+	}
 	m.panels.ShowDefaultTab()
 	m.offerLeftCluster(cmp.Or(m.notices.Current.Text, runIsBack), notice.NewButton("Start a fresh one", action.StartOver, ""))
 	return nil
