@@ -93,6 +93,35 @@ func TestASecondVisitOffersToContinue(t *testing.T) {
 	require.Equal(t, step, p.position())
 }
 
+func TestContinueReturnsToTheQuestionAfterALookAtALaterPart(t *testing.T) {
+	t.Parallel()
+	p := startPageAt(t, nil, "#lesson.quiz", reducedMotion, viewport(1280, 720))
+	goToPart := func(part, step string) {
+		if evaluate[string](p, query(testID("lesson-contents"))+".ariaExpanded") != "true" {
+			p.press("lesson-contents")
+		}
+		p.click(testID("lesson-section") + ":" + part + "-of-type")
+		p.waitText("lesson-step", "step "+step+" of")
+	}
+	p.nextStep()
+	p.press("lesson-choice")
+	p.waitText("lesson-step", "step 3 of")
+	goToPart("last", "22")
+	goToPart("first", "1")
+	for range 3 {
+		p.nextStep()
+	}
+	p.waitText("lesson-question-number", "Question 2 of")
+	p.press("lessons")
+	p.press("course-next")
+	p.waitText("lesson-question-number", "Question 2 of")
+
+	q := p.openSibling(reducedMotion)
+	q.press("lessons")
+	q.press("course-next")
+	q.waitText("lesson-question-number", "Question 2 of")
+}
+
 func TestBlockedStorageWarnsOnceAndTheLogoKeepsTheRun(t *testing.T) {
 	t.Parallel()
 	block := func(p *page) {

@@ -90,8 +90,8 @@ func (r *reader) place() place { return place{r.Lessons.Player().Lesson, r.Lesso
 
 // progress is what a look-up must not change.
 type progress struct {
-	steps, latest, achievements string
-	learn, home                 place // where Continue leads on each page; zero if there is no such button
+	steps, latest, achievements, bookmarks string
+	learn, home                            place // where Continue leads on each page; zero if there is no such button
 }
 
 // progress closes the reader's tab in a copy of the browser, and comes back in new tabs.
@@ -102,6 +102,7 @@ func (r *reader) progress() progress {
 	}
 	learn, home := comeBack("course"), comeBack("")
 	p := progress{steps: learn.Course.EncodeProgress(), latest: learn.Course.Latest, achievements: r.Browser.Progress}
+	p.bookmarks = r.Browser.Bookmarks
 	if path := learn.Course.Path(); path.Started && path.Next.Name != "" {
 		learn.Act(action.OpenLesson, path.Next.Name)
 		p.learn = learn.place()
@@ -199,8 +200,6 @@ func TestALinkedStepIsNoProgressAfterAReload(t *testing.T) {
 	r.Tab = r.Reload()
 	require.True(t, r.Lessons.IsAtLinkedStep())
 	require.Zero(t, r.progress())
-	r.do(action.LessonBack, "")
-	require.Equal(t, place{"b", 5}, r.progress().learn)
 }
 
 func TestALookUpOfRelease16CountsOnlyOnceTheLessonIsTaken(t *testing.T) {

@@ -132,12 +132,14 @@ type visit struct {
 	tabs   [2]*reader
 
 	reached  map[string]int // the furthest step, by lesson
+	movedTo  map[string]int // the step to which they last moved, by lesson
+	latest   string         // the lesson that they last opened or moved in
 	typed    []string       // every line that the user has typed
 	versions []string       // the texts that they have typed and not edited since
 }
 
-// Two tabs take lessons, look things up, edit drafts, present, share and close at random moments. The browser's storage
-// events arrive late or not at all.
+// Two tabs take and retake lessons, go back and jump in them, look things up, edit drafts, present, share and close at
+// random moments. The browser's storage events arrive late or not at all.
 func TestTwoTabsLoseNoTextAndNoStep(t *testing.T) {
 	t.Parallel()
 	for seed := range suite.Size(8, 100) {
@@ -146,11 +148,11 @@ func TestTwoTabsLoseNoTextAndNoStep(t *testing.T) {
 			first := newReader(t)
 			v := visit{
 				t: t, random: rand.New(rand.NewPCG(uint64(seed), 0)), tabs: [2]*reader{first, first.inNewTab("course")},
-				reached: map[string]int{},
+				reached: map[string]int{}, movedTo: map[string]int{},
 			}
 			actions := []func(*reader){
 				v.openLesson, v.openPlainLink, v.lookUp, v.move, v.move, v.move, v.animate, v.write, v.write, v.write,
-				v.load, v.present, v.share, v.close,
+				v.load, v.present, v.share, v.close, v.jump, v.jump, v.finish, v.backFromLink, v.requireContinue,
 				func(r *reader) { r.Browser.Notify() },
 				func(r *reader) { r.Send(app.Act{ID: action.ListLessons}) },
 				func(r *reader) { r.Send(app.Act{ID: action.ToggleTools}) },
@@ -184,10 +186,46 @@ func (v *visit) requireStored(b *pagetest.Browser) {
 func (v *visit) openLesson(r *reader) {
 	lesson := lessonNames[v.random.IntN(len(lessonNames))]
 	r.Act(action.OpenLesson, lesson)
-	if !strings.Contains(r.Browser.Progress, lesson+":read") { // Otherwise it opens at an open question, or at its start.
-		require.Equal(v.t, place{lesson, max(v.reached[lesson], 1)}, r.place())
+	want := max(v.movedTo[lesson], 1)
+	if want == 6 { // After its end, a lesson opens at an open question, or else at its start.
+		want = append(r.Course.QuestionsLeft(lesson), 1)[0]
 	}
+	require.Equal(v.t, place{lesson, want}, r.place())
 	v.reach(r.place())
+}
+
+// requireContinue checks Continue in a third tab, if the user has left off in the middle of a lesson.
+func (v *visit) requireContinue(r *reader) {
+	if step := v.movedTo[v.latest]; step > 0 && step < 6 {
+		third := &reader{r.Browser.Copy().Open(v.t, "", "course"), v.t}
+		button := scenetest.WithAttr(scene.Draw(third.Model), "data-testid", "course-next")
+		require.Len(v.t, button, 1)
+		third.Act(action.ID(scenetest.Attr(button[0], "data-act")), scenetest.Attr(button[0], "data-arg"))
+		require.Equal(v.t, place{v.latest, step}, third.place())
+	}
+}
+
+func (v *visit) jump(r *reader) {
+	if r.place().lesson != "" {
+		v.noteStep(r, func() { r.goTo(1 + v.random.IntN(6)) })
+	}
+}
+
+// finish takes a lesson to its end, so that any later visit to it is a retake.
+func (v *visit) finish(r *reader) {
+	lesson := lessonNames[v.random.IntN(len(lessonNames))]
+	r.finish(lesson)
+	v.reach(r.place())
+	v.movedTo[lesson] = 6
+}
+
+// backFromLink follows a link to a step, goes back from there, and leaves the lesson.
+func (v *visit) backFromLink(r *reader) {
+	r.Send(app.OpenLink{Fragment: fmt.Sprintf("lesson.%s.%d", lessonNames[v.random.IntN(len(lessonNames))], 3+v.random.IntN(4))})
+	for range 1 + v.random.IntN(2) {
+		r.do(action.LessonBack, "")
+	}
+	r.Act(action.LeaveLesson)
 }
 
 func (v *visit) openPlainLink(r *reader) {
@@ -195,7 +233,9 @@ func (v *visit) openPlainLink(r *reader) {
 	v.reach(r.place())
 }
 
-func (v *visit) reach(at place) { v.reached[at.lesson] = max(v.reached[at.lesson], at.step) }
+func (v *visit) reach(at place) {
+	v.reached[at.lesson], v.latest = max(v.reached[at.lesson], at.step), at.lesson
+}
 
 func (v *visit) lookUp(r *reader) {
 	r.lookUp(lessonNames[v.random.IntN(len(lessonNames))], 1+v.random.IntN(6))
@@ -224,6 +264,7 @@ func (v *visit) noteStep(r *reader, do func()) {
 	do()
 	if to := r.place(); to != from && to.lesson != "" && !r.Lessons.IsLookUp() {
 		v.reach(to)
+		v.movedTo[to.lesson] = to.step
 	}
 }
 
@@ -292,8 +333,10 @@ func (v *visit) present(r *reader) {
 
 func (v *visit) share(r *reader) {
 	r.Notices.Dismiss()
+	r.Clip = nil
 	r.Act(action.Share)
 	require.Equal(v.t, v.hasOtherVersion(r), mentionOfVersion.MatchString(scenetest.Words(r.Model, "")))
+	require.Equal(v.t, v.hasOtherVersion(r), r.Clip == nil, "it copies only the right link")
 	r.Act(action.CloseDialog)
 }
 

@@ -155,52 +155,6 @@ func (m *Model) QuestionsLeft(lesson string) (steps []int) {
 	return steps
 }
 
-// ResumeStep returns the step at which to open a lesson that now has the given number of steps:
-//
-//   - A quiz with an attempt opens at its score if the attempt has ended, and otherwise where the reader left off.
-//   - A new or finished lesson opens at its first step.
-//   - A lesson that is read opens at its first unanswered question.
-//   - Any other lesson opens where the reader left off. If the number of steps has changed since then, the saved
-//     position is unreliable, so the lesson opens at the last question that they answered.
-func (m *Model) ResumeStep(lesson string, steps int) int {
-	r, opened := m.ProgressIn(lesson)
-	switch {
-	case m.hasEndedAttempt(lesson):
-		return steps
-	case m.hasAttempt(lesson) && r.Steps == steps:
-		return r.Step
-	case !opened || r.Done:
-		return 1
-	}
-	if r.Step == r.Steps || m.hasAchieved(lesson+readSuffix) {
-		if left := m.QuestionsLeft(lesson); len(left) > 0 {
-			return left[0]
-		}
-	}
-	if r.Steps == steps {
-		return r.Step
-	}
-	step := 1
-	for _, q := range m.questions(lesson) {
-		if m.hasAchieved(lesson + answeredInfix + q.stepName) {
-			step = q.stepNumber
-		}
-	}
-	return step
-}
-
-// ResumeLink returns the fragment of a link that opens a lesson at its ResumeStep. It names no step if that is the first one.
-func (m *Model) ResumeLink(lesson string) string {
-	// The course page calls this for every listed lesson, so parse only those that may resume after step 1.
-	if r, opened := m.ProgressIn(lesson); opened && !r.Done || m.hasAttempt(lesson) {
-		names := m.StepNames(lesson)
-		if step := m.ResumeStep(lesson, len(names)); step > 1 {
-			return Link(lesson, names[step-1])
-		}
-	}
-	return linkPrefix + "." + lesson
-}
-
 // StepNames parses a lesson, and returns the names of its steps.
 func (m *Model) StepNames(lesson string) []string {
 	f, err := script.Parse(m.Lesson(lesson).Text)

@@ -1,6 +1,7 @@
 package course
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -46,6 +47,7 @@ type page struct {
 type Item struct {
 	web.Lesson
 	Progress
+	Bookmarked      int  // the step at which they have left off in its middle; 0 if there is none
 	Read            bool // they have reached its end
 	Answered        int  // the number of its questions that they have answered
 	Open            int  // the number of its open questions; zero unless it is read, but not finished
@@ -61,12 +63,16 @@ type Item struct {
 // Started reports whether the reader has ever opened the lesson.
 func (l Item) Started() bool { return l.Steps > 0 || l.Read }
 
+// CurrentStep returns the step at which the reader is in a lesson that they have started, but not read.
+func (l Item) CurrentStep() int { return cmp.Or(l.Bookmarked, l.Step) }
+
 func (m *Model) items() []Item {
 	items := make([]Item, len(m.Lessons))
 	for i, l := range m.Lessons {
 		item := &items[i]
 		item.Lesson = l
 		item.Progress, _ = m.ProgressIn(l.Name)
+		item.Bookmarked = m.bookmarkedStep(l.Name)
 		item.Read = m.hasRead(l.Name)
 		item.Answered = min(len(m.achievedWith(l.Name+answeredInfix)), l.Questions)
 		if item.Read && !item.Done {

@@ -42,6 +42,9 @@ type Model struct {
 
 	progress        map[string]Progress // the reader's progress, by lesson name
 	encodedProgress string              // cached result of EncodeProgress
+
+	bookmarks        map[string]string // by lesson name; see resume.go
+	encodedBookmarks string            // cached result of EncodeBookmarks
 }
 
 // File is the result of a browser.FetchFile request: the file's content or an error.

@@ -5,9 +5,9 @@
 // The lessons themselves are in web/lessons. Package lesson opens lessons and scripts, and package navigation opens the
 // course page.
 //
-// Read course.go (the lists), then place.go (which step a link leads to), progress.go (where the reader is),
-// achievements.go (what they have done), quiz.go (their score), path.go (which lesson comes next), ending.go,
-// contents.go (what the course page lists) and challenges.go.
+// Read course.go (the lists), then place.go (which step a link leads to), progress.go (how far the reader has come),
+// achievements.go (what they have done), quiz.go (their score), resume.go (at which step a lesson opens), path.go
+// (which lesson comes next), ending.go, contents.go (what the course page lists) and challenges.go.
 //
 //	lesson, at, err := m.Find(course.ParseLink("lesson.first-election.3"), window)
 //
@@ -17,6 +17,7 @@
 //	path         the one-hour path: the introductory selection of lessons, marked by web.Lesson.IsShort
 //	ending       the summary screen that follows the last lesson of the path
 //	place        a lesson and a step in it, as named by a link or a button
+//	bookmark     the step of a lesson to which the reader last moved, in any tab
 //	look-up      a visit to a lesson that the answer to a frequently asked question has opened; it records no progress
 //	read         describes a lesson whose last step the reader has reached
 //	open         describes a question that the reader has neither answered nor, in a quiz, skipped
@@ -28,9 +29,15 @@
 //
 // # Progress
 //
-// The step that the reader has reached in each lesson is saved with the settings. Achievements are saved in the
-// browser's storage under the key glassraft.progress, one per line, after the header line "glassraft progress 1". STEP
-// below is the name of a step.
+// The furthest step that the reader has reached in each lesson is saved with the settings.
+//
+// Bookmarks are saved under the key glassraft.bookmarks, separated by spaces. For example, a-write:3/9/12 means that
+// the reader moved to step 3 when their furthest step was 9 of 12. A bookmark is outdated once those two numbers differ
+// from the settings: the reader has gone on in a release that has no bookmarks (up to 1.8), has begun another attempt
+// at a quiz, or the lesson has changed.
+//
+// Achievements are saved under the key glassraft.progress, one per line, after the header line "glassraft progress 1".
+// STEP below is the name of a step.
 //
 //   - LESSON:read: the reader has reached the lesson's last step.
 //   - LESSON:looked-up: in release 1.6, the progress in the lesson came from a look-up. Until LESSON:begun says that they

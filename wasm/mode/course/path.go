@@ -53,7 +53,7 @@ type Path struct {
 	Minutes     int  // for all lessons together
 	MinutesLeft int
 	// Next is the lesson to take now, which need not be on the path. It is the zero value once all lessons of the
-	// course are finished.
+	// course are finished, unless the reader is taking one again.
 	Next Item
 }
 
@@ -77,11 +77,15 @@ func (m *Model) Path() Path {
 		case l.Read: // Only its questions are left.
 			p.MinutesLeft++
 		case l.Started():
-			p.MinutesLeft += l.Minutes - l.Minutes*(l.Step-1)/l.Steps
+			p.MinutesLeft += l.Minutes - l.Minutes*(l.CurrentStep()-1)/l.Steps
 		default:
 			p.MinutesLeft += l.Minutes
 		}
 		p.Lessons = append(p.Lessons, l)
+	}
+	if i := slices.IndexFunc(all, func(l Item) bool { return l.Name == m.Latest && l.Bookmarked > 0 }); i >= 0 {
+		p.Next = all[i] // Even a finished lesson goes on if the reader is taking it again.
+		return p
 	}
 	inProgress := slices.DeleteFunc(slices.Clone(all), func(l Item) bool { return l.Name != m.Latest || l.Read && !l.IsRetaken })
 	// Prefer the lesson in progress, and then the rest of the path. Only then return to lessons of the path that were

@@ -100,6 +100,9 @@ func (m *Model) migrateProgress() {
 				progress[l.Name] = r
 				delete(progress, old)
 			}
+			if word := m.bookmarks[old]; word != "" && !merged && m.bookmarks[l.Name] == "" {
+				m.DecodeBookmarks(l.Name + strings.TrimPrefix(word, old))
+			}
 			for _, rest := range m.achievedWith(old + ":") {
 				if !merged || ":"+rest == finishedSuffix { // A merged lesson had different questions.
 					m.achieve(l.Name + ":" + rest)

@@ -114,7 +114,7 @@ func (m *Model) Score(quiz string) (s Score) {
 	return s
 }
 
-// hasEndedAttempt reports whether the current attempt has ended: the reader's position is the quiz's last step, or
+// hasEndedAttempt reports whether the current attempt has ended: its furthest step is the quiz's last step, or
 // every verdict is final.
 func (m *Model) hasEndedAttempt(quiz string) bool {
 	r, opened := m.ProgressIn(quiz)

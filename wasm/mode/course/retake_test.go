@@ -36,3 +36,25 @@ func TestAQuizThatIsBeingRetakenIsNotFinished(t *testing.T) {
 	require.True(t, item().Done)
 	require.Equal(t, "first", m.Path().Next.Name)
 }
+
+func TestARenamedLessonKeepsItsBookmark(t *testing.T) {
+	t.Parallel()
+	m := course.Model{Lessons: []web.Lesson{{Name: "new", Was: "old"}}}
+	m.DecodeBookmarks("old:2/5/9")
+	m.DecodeProgress("old:5/9")
+	require.Equal(t, 2, m.ResumeStep("new", 9))
+}
+
+func FuzzBookmarks(f *testing.F) {
+	for _, text := range []string{"a:2/5/9 b:1/1/2", "a", "a:", "a:0/5/9", "a:-1/5/9", "a:99/5/9", "a:x/5/9", "a:2/5/9 a:3"} {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		var m, other course.Model
+		m.DecodeProgress("a:5/9")
+		m.DecodeBookmarks(text)
+		require.InDelta(t, 5, m.ResumeStep("a", 9), 4, "a step from 1 to 9")
+		other.DecodeBookmarks(m.EncodeBookmarks())
+		require.Equal(t, m.EncodeBookmarks(), other.EncodeBookmarks(), "otherwise two tabs would rewrite them forever")
+	})
+}

@@ -11,8 +11,9 @@ func (s *Mode) takenLesson() string {
 	return s.player.Lesson
 }
 
-// RecordProgress records the furthest step of the lesson that the reader is taking. Merely opening a link to a step
-// doesn't count as progress. readStored returns the progress in the browser's storage, which all tabs share.
+// RecordProgress records the furthest step of the lesson that the reader is taking, and the step to which they have just
+// moved. Opening a link to a step and going back from there count as neither. readStored returns the progress in the
+// browser's storage, which all tabs share.
 func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	p, mode := m.Player(), m.Mode()
 	if mode.takenLesson() == "" {
@@ -22,6 +23,9 @@ func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 	mode.lastStep = step
 	hasMoved := last != 0 && last != step && !m.IsAtLinkedStep()
 	m.skipRevealedQuestions(hasMoved)
+	if step < mode.linkedStep {
+		mode.linkedStep = step
+	}
 	if p.LeftScript() || m.IsAtLinkedStep() {
 		return
 	}
@@ -33,6 +37,12 @@ func (m *Model) RecordProgress(readStored func(lesson string) course.Progress) {
 		}
 		m.recordStep(step, stored)
 		m.course.RecordVisit(p.Lesson)
+	}
+	if hasMoved {
+		if p.Exercise() != "" { // The reader is still at the end, even if they rewind the run for the exercise.
+			step = p.Steps()
+		}
+		m.course.RecordBookmark(p.Lesson, step)
 	}
 	if p.Cursor() == p.Len() {
 		m.course.RecordRead(p.Lesson)

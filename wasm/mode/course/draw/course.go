@@ -272,7 +272,7 @@ func progressText(l course.Item) say.Text {
 	case l.Read:
 		return say.Count(max(l.Open, 1), "{n} question left", "{n} questions left")
 	}
-	return say.Fill("step {number} of {total}", l.Step, l.Steps)
+	return say.Fill("step {number} of {total}", l.CurrentStep(), l.Steps)
 }
 
 // drawOwnLessons lists the lessons and challenges that the user wrote, or opened from a link or file.

@@ -49,7 +49,6 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	}
 	require.Contains(t, text, "Back to the lesson", "Continue leads to another lesson")
 	require.NotRegexp(t, "span: (Answered|Solved)", text, "zeros are left out")
-	after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: "1"})
 	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: first.Name}))
 	require.Equal(t, m.Course.QuestionsLeft(first.Name)[0], m.Lessons.Player().Step(), "the lesson opens at a question that is left")
 	text = after()
@@ -58,6 +57,8 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	for _, step := range m.Course.QuestionsLeft(first.Name) {
 		text = after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: fmt.Sprint(step)}, app.Act{ID: action.LessonAnswer, Arg: "0"})
 	}
+	require.Contains(t, text, "span: Continue: "+first.Title+"\n", "the reader is still in the middle of it")
+	text = after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.ScriptRunToEnd})
 	for _, want := range []string{"finished", "1 of 4 done", "Continue: " + second.Title} {
 		require.Contains(t, text, "span: "+want+"\n")
 	}
