@@ -14,12 +14,12 @@ import (
 
 // writeSteadily starts 20 clients that each write every 24 ms. The function that it returns stops them, and returns the
 // longest time between two acknowledged writes.
-func writeSteadily(t *testing.T, leader *Node) (stop func() time.Duration) {
+func writeSteadily(t *testing.T, leader *Node, request string) (stop func() time.Duration) {
 	var mu sync.Mutex
 	longest, last, isStopped := time.Duration(0), time.Now(), make(chan struct{})
 	wait := inParallel(20, func() {
 		for next := time.Tick(24 * ms); !isClosed(isStopped); <-next {
-			_, err := leader.Write(t.Context(), "set x 1")
+			_, err := leader.Write(t.Context(), request)
 			if !assert.NoError(t, err) {
 				return
 			}
@@ -48,7 +48,9 @@ func TestThePauseAfterAPromotionDoesNotGrowWithTheRestore(t *testing.T) {
 	for name, c := range map[string]struct {
 		restore, delay time.Duration
 		inOrder        bool
+		padding        int
 	}{
+		"3 s, with large writes": {restore: 3 * time.Second, padding: 8 << 10},
 		"3 s":                    {restore: 3 * time.Second, inOrder: true},
 		"9 s, with latency":      {restore: 9 * time.Second},
 		"9 s, promoted 3 s late": {restore: 9 * time.Second, delay: 3 * time.Second, inOrder: true},
@@ -57,13 +59,12 @@ func TestThePauseAfterAPromotionDoesNotGrowWithTheRestore(t *testing.T) {
 			simulate(t, func(t *testing.T, w *faulty) {
 				w.inOrder = c.inOrder
 				l := start(t, Config{ID: 1, Peers: ids{1}, Transport: w, Machine: sinks(sleepFor(ms), nothing)})
-				stop := writeSteadily(t, l)
+				stop := writeSteadily(t, l, "set x 1"+strings.Repeat("0", c.padding))
 				defer stop()
 				addSlowLearner(t, w, l, c.restore)
 				time.Sleep(c.delay)
 				require.NoError(t, l.AddVoter(within(t, time.Second), 2))
 				time.Sleep(3 * c.restore)
-				t.Log(stop())
 				require.Less(t, stop(), 650*ms, "the time to apply a short backlog")
 			})
 		})
@@ -73,7 +74,7 @@ func TestThePauseAfterAPromotionDoesNotGrowWithTheRestore(t *testing.T) {
 func TestAViewOnANewLearnerWaitsOnlyForItsSnapshot(t *testing.T) {
 	simulate(t, func(t *testing.T, w *faulty) {
 		l := start(t, Config{ID: 1, Peers: ids{1}, Transport: w, Machine: sinks(sleepFor(ms), nothing)})
-		defer writeSteadily(t, l)()
+		defer writeSteadily(t, l, "set x 1")()
 		began := time.Now()
 		addSlowLearner(t, w, l, 3*time.Second)
 		require.Less(t, time.Since(began), 3300*ms)
@@ -88,10 +89,10 @@ func TestTheBacklogOfALearnerThatCannotKeepUpIsLimited(t *testing.T) {
 		require.NoError(t, l.AddLearner(t.Context(), 2))
 		require.NoError(t, catchUp(t.Context(), learner))
 		request := strings.Repeat("x", core.RequestBytesMax)
-		for range 2200 {
+		for range 2000 {
 			write(t, l, request)
 			time.Sleep(ms)
 		}
-		require.Less(t, backlogOf(learner), shortBacklogMax+(catchUpBytes+2*inflightBytesMax)/len(request))
+		require.Less(t, backlogOf(learner), (catchUpBytes+2*inflightBytesMax)/len(request))
 	})
 }

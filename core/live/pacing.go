@@ -25,23 +25,20 @@ func (l *loop) hasBacklogOver(entries core.Index) bool {
 
 func (l *loop) isBehind() bool { return l.hasBacklogOver(0) }
 
+// isPaced reports whether a backlog delays incoming appends. A learner first accepts catchUpBytes. No write waits for
+// it, so a delay would only leave its log behind the leader's, and writes would pause after its promotion until it had
+// closed that gap.
+func (l *loop) isPaced() bool {
+	return l.bytesWhileBehind > catchUpBytes || slices.Contains(l.core.Membership().Voters, l.config.ID)
+}
+
 // mustApplyFirst reports whether incoming appends must wait until more of the backlog is applied. They never wait once
 // the backlog is empty, even if resumeAt hasn't been reached.
 func (l *loop) mustApplyFirst() bool {
 	if l.hasBacklogOver(shortBacklogMax) {
-		return l.core.Applied() < l.resumeAt
+		return l.core.Applied() < l.resumeAt && l.isPaced()
 	}
-	return l.isBehind()
-}
-
-// paceAfter paces the node after it has accepted an append in spite of a backlog. A learner first takes catchUpBytes
-// without pacing. No write waits for it, so pacing would only leave its log behind the leader's, and writes would pause
-// after its promotion until it had closed that gap.
-func (l *loop) paceAfter(m inbound) {
-	l.bytesWhileBehind += m.bytes + entryOverhead*len(m.GetEntries())
-	if l.bytesWhileBehind > catchUpBytes || slices.Contains(l.core.Membership().Voters, l.config.ID) {
-		l.pace(len(m.GetEntries()))
-	}
+	return l.isBehind() && l.isPaced()
 }
 
 // pace delays further appends in proportion to the number of entries just accepted. The delay is uncapped, because a
