@@ -20,7 +20,10 @@ func (a ShutDown) String() string       { return fmt.Sprintf("shut-down %d", uin
 func (a rollingRestart) String() string { return "rolling-restart " + a.down.String() }
 
 // Commands returns the simpler commands that shut the node down in the cluster's current state.
-func (a ShutDown) Commands(c *core.Cluster) ([]Action, error) {
+func (a ShutDown) Commands(c *core.Cluster) ([]Action, error) { return a.commands(c, false) }
+
+// commands is like Commands. Up to release 1.8, a leader handed over only to a voter that had acknowledged an entry in its term.
+func (a ShutDown) commands(c *core.Cluster, needsMatch bool) ([]Action, error) {
 	n, err := c.Node(a.Node)
 	if err != nil {
 		return nil, err
@@ -29,7 +32,7 @@ func (a ShutDown) Commands(c *core.Cluster) ([]Action, error) {
 		return []Action{Do{Event: core.Crash{Node: a.Node}}}, nil
 	}
 	stop := Do{Event: core.Crash{Node: a.Node, How: core.CrashClean}}
-	successor := successorOf(c, n)
+	successor := successorOf(c, n, needsMatch)
 	if successor == 0 {
 		return []Action{stop}, nil
 	}
@@ -38,13 +41,15 @@ func (a ShutDown) Commands(c *core.Cluster) ([]Action, error) {
 }
 
 // successorOf returns the reachable voter with the longest log, or 0 if the node can't hand over.
-func successorOf(c *core.Cluster, leader *core.Node) (successor core.NodeID) {
+func successorOf(c *core.Cluster, leader *core.Node, needsMatch bool) (successor core.NodeID) {
 	if c.Leader(nil) != leader || !availability.HasWorkingLeader(c) {
 		return 0
 	}
 	reachable, longest := majority.Of(c, leader).Able, uint64(0)
 	for peer, progress := range leader.Progress() {
-		if peer != leader.ID() && !progress.IsLearner && reachable.Has(peer) && progress.Match > longest {
+		isEligible := peer != leader.ID() && !progress.IsLearner && reachable.Has(peer)
+		isBest := progress.Match > longest || successor == 0 && !needsMatch
+		if isEligible && isBest {
 			successor, longest = peer, progress.Match
 		}
 	}
@@ -52,11 +57,20 @@ func successorOf(c *core.Cluster, leader *core.Node) (successor core.NodeID) {
 }
 
 func (r *Runner) shutDown(a ShutDown) error {
-	commands, err := a.Commands(r.cluster())
+	commands, err := a.commands(r.cluster(), r.file.Meanings.UpTo(Meanings18))
 	if err != nil {
 		return err
 	}
-	return r.dispatchAll(commands...)
+	return r.rewordWait(r.dispatchAll(commands...), fmt.Sprintf("%v to learn of a new leader before it shuts down", a.Node))
+}
+
+// rewordWait replaces the error of a "run until" that has given up, because the user never wrote its condition. A link from
+// release 1.8 can state that error, so it keeps it.
+func (r *Runner) rewordWait(err error, goal string) error {
+	if !errors.Is(err, ErrExpectation) || r.file.Meanings.UpTo(Meanings18) {
+		return err
+	}
+	return fmt.Errorf("gave up waiting for %s%.0w", goal, ErrExpectation)
 }
 
 func (r *Runner) rollingRestart(a rollingRestart) error {
@@ -91,7 +105,8 @@ func (r *Runner) restartGracefully(id core.NodeID, down core.Time) error {
 	if err != nil {
 		return err
 	}
-	return r.dispatch(RunUntil{Condition: hasCaughtUp})
+	err = r.dispatch(RunUntil{Condition: hasCaughtUp})
+	return r.rewordWait(err, fmt.Sprintf("%v to catch up after its restart: it must know the leader, and commit index %d", id, commit))
 }
 
 // dispatchAll runs commands until one fails.

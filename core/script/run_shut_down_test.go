@@ -91,3 +91,30 @@ func TestShuttingDownRefusesWhatItCannotDo(t *testing.T) {
 		require.ErrorContains(t, err, want, commands)
 	}
 }
+
+func TestANewLeaderHandsOverToo(t *testing.T) {
+	t.Parallel()
+	const start = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nrun until leader != none\n"
+	for _, row := range []struct {
+		meanings script.Meanings
+		commands string
+	}{
+		{commands: "shut-down $leader\nexpect leader != none and term = 2"},
+		{meanings: script.Meanings18, commands: "shut-down $leader\nexpect leader = none and term = 1"},
+	} {
+		f, err := script.ParseAs(row.meanings, start+row.commands+"\n")
+		require.NoError(t, err)
+		runner, err := script.NewRunner(f)
+		require.NoError(t, err)
+		for o, more := runner.Step(); more; o, more = runner.Step() {
+			require.NoError(t, o.Err, row.meanings)
+		}
+	}
+}
+
+func TestARestartThatGivesUpSaysWhatItWaitedFor(t *testing.T) {
+	t.Parallel()
+	_, err := afterElection(t, "seed=1", 3, "partition 2\nrolling-restart 100ms")
+	require.ErrorContains(t, err, "gave up waiting for S2 to catch up after its restart")
+	require.NotContains(t, err.Error(), "condition")
+}
