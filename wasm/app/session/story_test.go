@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/apptest"
@@ -88,4 +89,14 @@ func TestAnItemDoesNotTellLaterRepetitions(t *testing.T) {
 
 	require.NoError(t, s.SeekIndex(whole.Item(1).Event))
 	require.Equal(t, whole.Item(2), s.ItemSoFar(whole, 2), "an item that is still to come is told in full")
+}
+
+func TestTheUsersActionIsNotMergedWithARandomOne(t *testing.T) {
+	t.Parallel()
+	p := apptest.New(t)
+	require.NoError(t, p.Session.Load(withLeader))
+	p.Run(t, "crash 1")
+	_, err := p.Session.History().DoAs(history.Origin{Actor: history.Faults}, core.Crash{Node: 2})
+	require.NoError(t, err)
+	require.Subset(t, texts(p.Session.Story()), []string{"You crashed S1", "S2 crashed"})
 }
