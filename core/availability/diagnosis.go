@@ -13,21 +13,35 @@ import (
 // Failover is a period without a working leader that followed a period with one.
 type Failover struct {
 	From, To core.Time
-	ToEvent  int // the event after which a leader worked again
-	Cause    Cause
+	ToEvent  int   // the event after which a leader worked again
+	Cause    Cause // why it began
+}
+
+// Handover is a leadership transfer in which the chosen successor campaigned on the leader's order, and won that election.
+type Handover struct {
+	Leader, Successor core.NodeID
+	Event             int // the event in which it began
 }
 
 // leadership follows the working leader, and finds out why it was lost in the event that loses it.
 type leadership struct {
-	works  bool
-	leader core.NodeID // the latest working leader
-	term   core.Term   // its term
-	away   nodeset.Set // the nodes that were down, or cut off with a higher term, and haven't rejoined since
+	works   bool
+	leader  core.NodeID  // the latest working leader
+	term    core.Term    // its term
+	reach   ledger.Reach // its reach when it last worked
+	serving nodeset.Set  // the members within that reach
+	away    nodeset.Set  // the nodes that were down, or cut off with a higher term, and haven't rejoined since
 
-	lostAt core.Time
-	loss   Cause // why the leader stopped working; only LackedMajority is kept up to date after that
+	lostAt        core.Time
+	loss          holdUp // why no leader works, or why none did before this one
+	firstLoss     Cause  // what loss was at the time lostAt
+	lacksMajority bool   // no node can reach a majority of its voters
+	isHeard       bool   // the leader doesn't work, but its heartbeats still keep the followers from timing out
+	isOrdered     bool   // the successor in a handover has campaigned on the leader's order
 
-	failover *Failover // the latest that has ended
+	// These are the latest that have ended.
+	failover *Failover
+	handover *Handover
 }
 
 // beginsHandover reports whether the working leader has begun to hand over. No effect shows that if a follower has forwarded
@@ -42,29 +56,82 @@ func (l *leadership) beginsHandover(c *core.Cluster) bool {
 
 // observe must be called after each event for which MayAffectLeaders or beginsHandover holds.
 func (l *leadership) observe(c *core.Cluster, e core.Event, effects core.Effects) {
+	if !l.works && l.loss.isOpenHandover() {
+		l.followHandover(e, effects)
+	}
 	if n := workingLeader(c); n != nil {
 		l.follow(c, n)
 		return
 	}
-	switch {
-	case l.leader == 0:
-		l.loss = Cause{Kind: NoLeader}
-	case l.works:
-		l.works, l.lostAt, l.loss = false, c.Now(), Cause{Leader: l.leader}
-		l.diagnose(c, e, effects)
-	case c.Now() == l.lostAt && !schedule.IsRoutine(e): // Several faults at the same instant are one cause.
-		l.diagnose(c, e, effects)
-	}
-	l.loss.LackedMajority = !slices.ContainsFunc(c.Nodes(), func(n *core.Node) bool {
+	l.lacksMajority = !slices.ContainsFunc(c.Nodes(), func(n *core.Node) bool {
 		return n.Up() && membership.IsVoter(n.Membership(), n.ID()) && ReachesMajority(c, n)
 	})
+	if l.leader == 0 {
+		l.loss = holdUp{Cause: Cause{Kind: NoLeader}}
+		return
+	}
+	if l.works {
+		l.works, l.lostAt, l.loss = false, c.Now(), holdUp{}
+	}
+	// Once the followers have begun to time out, nothing that happens to the old leader is a new cause.
+	n := c.Nodes()[l.leader-1]
+	stillLeads := n.IsLeader() && !n.Frozen() && n.State().Term == l.term && ledger.ReachOf(c, n, true).MovedOn == 0
+	fallsSilent := l.isHeard && (!n.Up() || n.Frozen())
+	isSimultaneous := c.Now() == l.lostAt && !schedule.IsRoutine(e)
+	if l.loss.Kind == Unknown || stillLeads || fallsSilent || isSimultaneous {
+		l.rediagnose(c, e, effects)
+	}
+	if c.Now() == l.lostAt {
+		l.firstLoss = l.loss.Cause
+	}
+	l.isHeard = stillLeads && l.loss.Kind != CutOff
+}
+
+// rediagnose is like diagnose, but also records the event if the cause is a new one.
+func (l *leadership) rediagnose(c *core.Cluster, e core.Event, effects core.Effects) {
+	before := l.loss
+	l.loss.Cause = Cause{Leader: l.leader}
+	l.diagnose(c, e, effects, before.Kind == Unknown)
+	switch {
+	case l.loss.Kind == Stopped && before.isOpenHandover(): // An order that is on its way can still reverse this.
+		l.loss = before
+		l.loss.Kind = HandoverFailed
+	case l.loss.Kind == Unknown:
+		l.loss = before
+	case l.loss.Cause != before.Cause:
+		l.loss.event, l.isOrdered = c.Events(), false
+	}
+}
+
+// followHandover finds out how the handover in l.loss ends.
+func (l *leadership) followHandover(e core.Event, effects core.Effects) {
+	for _, fx := range effects {
+		switch fx := fx.(type) {
+		case core.TransferAborted:
+			if fx.Node == l.leader {
+				l.loss.Kind = HandoverFailed
+			}
+		case core.StateChanged:
+			isAsPlanned := fx.Node == l.loss.Other && fx.After.Term == l.term+1
+			isElected := fx.After.Role == core.Leader && fx.Before.Role != core.Leader
+			switch {
+			case isAsPlanned && fx.Before.Role == core.Follower && fx.After.Role == core.Candidate:
+				l.isOrdered = e.Kind() == core.KindDeliver // No other message makes a follower campaign.
+			case isElected && isAsPlanned && l.isOrdered:
+				l.loss.Kind, l.handover = HandedOver, &Handover{l.leader, fx.Node, l.loss.event}
+			case isElected:
+				l.loss.Kind = HandoverFailed
+			}
+		}
+	}
 }
 
 func (l *leadership) follow(c *core.Cluster, leader *core.Node) {
 	if !l.works && l.leader != 0 && c.Now() > l.lostAt {
-		l.failover = &Failover{From: l.lostAt, To: c.Now(), ToEvent: c.Events(), Cause: l.loss}
+		l.failover = &Failover{From: l.lostAt, To: c.Now(), ToEvent: c.Events(), Cause: l.firstLoss}
 	}
-	l.works, l.leader, l.term = true, leader.ID(), leader.State().Term
+	l.works, l.leader, l.term, l.reach = true, leader.ID(), leader.State().Term, ledger.ReachOf(c, leader, true)
+	l.serving = l.reach.Able & (l.reach.Voters.All() | nodeset.Of(leader.Membership().Learners...))
 	for _, n := range c.Nodes() {
 		switch {
 		case n.Up() && n.State().Term <= l.term:
@@ -75,8 +142,9 @@ func (l *leadership) follow(c *core.Cluster, leader *core.Node) {
 	}
 }
 
-// diagnose sets l.loss from the state of the leader that has stopped working.
-func (l *leadership) diagnose(c *core.Cluster, e core.Event, effects core.Effects) {
+// diagnose sets l.loss from the state of the leader that has stopped working. It leaves the kind Unknown if the earlier
+// diagnosis stands.
+func (l *leadership) diagnose(c *core.Cluster, e core.Event, effects core.Effects, isFirst bool) {
 	n := c.Nodes()[l.leader-1]
 	successor, handsOver := n.Transferee()
 	switch {
@@ -89,8 +157,8 @@ func (l *leadership) diagnose(c *core.Cluster, e core.Event, effects core.Effect
 	case n.Stuck():
 		l.loss.Kind = LeaderDiskHung
 	case handsOver:
-		l.loss.Kind, l.loss.Other = HandedOver, successor
-	case l.loss.Kind != Unknown && !n.IsLeader(): // An earlier event has deposed it, and the reason stands.
+		l.loss.Kind, l.loss.Other = HandingOver, successor
+	case !isFirst && !n.IsLeader(): // An earlier event has deposed it, and the reason stands.
 	case n.State().Term > l.term:
 		l.blameChallenger(c, n.State().Term)
 	case !membership.IsVoter(n.Membership(), l.leader):
@@ -152,7 +220,7 @@ func (l *leadership) blameChallenger(c *core.Cluster, term core.Term) {
 	case l.away.Has(challenger) && !ledger.IsBlocked(c, challenger, l.leader):
 		l.loss.Kind, l.loss.Other = DeposedOnReturn, challenger
 	case hasSlowDisk(leader) && leader.BlockingWrite() != nil: // It sends no heartbeats meanwhile.
-		l.loss.Kind = LeaderDiskSlow
+		l.loss.Kind, l.loss.Nodes = DisksSlow, nodeset.Of(l.leader)
 	default:
 		l.loss.Kind, l.loss.Other = Deposed, challenger
 	}
@@ -169,45 +237,4 @@ func challengerOf(c *core.Cluster, term core.Term) (id core.NodeID) {
 		}
 	}
 	return id
-}
-
-// whySlow returns the cause of a wait that has exceeded a timeout although the leader works. asked holds the nodes to
-// which the waiting writes were last sent.
-func (l *leadership) whySlow(c *core.Cluster, asked nodeset.Set) Cause {
-	leader := c.Nodes()[l.leader-1]
-	r := ledger.ReachOf(c, leader, true)
-	var slow, lossy nodeset.Set
-	for _, n := range c.Nodes() {
-		if hasSlowDisk(n) {
-			slow = slow.With(n.ID())
-		}
-		if isLossy(c, l.leader, n.ID()) || isLossy(c, n.ID(), l.leader) {
-			lossy = lossy.With(n.ID())
-		}
-	}
-	needs := func(nodes nodeset.Set) bool { return r.Voters.WithoutMajority(r.Able&^nodes) != 0 }
-	cause := Cause{Leader: l.leader}
-	switch {
-	case leader.DiskHangs():
-		cause.Kind = LeaderDiskHung
-	case asked != 0 && asked&r.Able == 0:
-		cause.Kind = ClientsElsewhere
-	case slow.Has(l.leader):
-		cause.Kind = LeaderDiskSlow
-	case needs(slow):
-		cause.Kind = DisksSlow
-	case needs(lossy):
-		cause.Kind = MessagesLost
-	}
-	return cause
-}
-
-func hasSlowDisk(n *core.Node) bool {
-	const usual = 1000
-	return n.Options().WritesTakeTime() && !n.DiskHangs() && n.DiskSpeed() < usual
-}
-
-func isLossy(c *core.Cluster, from, to core.NodeID) bool {
-	link, _, _ := c.Link(core.LinkID{From: from, To: to}) // A link that doesn't exist has no fault.
-	return from != to && link.Loss > 0
 }

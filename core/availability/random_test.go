@@ -45,13 +45,26 @@ func playRandomly(t *testing.T, seed uint64) (*history.History, *witness) {
 	client := core.DefaultClient()
 	client.Timeout, client.Attempts, client.Think = clientTimeout, 2+int(seed%4), 40*core.Millisecond
 	do(core.AddNodes{Count: nodes, Voters: []core.NodeID{1, 2, 3, 4, 5}[:nodes]})
+	readers := client
+	readers.Reads = 1000
+	if seed%4 == 3 { // They are idle for most of the time, and never retry.
+		client.Think, client.Attempts = 600*core.Millisecond, 1
+	}
 	do(core.AddClients{Count: 3, Options: client})
+	do(core.AddClients{Count: 1, Options: readers})
 	scheduler := schedule.Options{CompactAfter: 6, Weather: schedule.Weather{Hostility: schedule.Rough, Seed: seed + 1, Until: core.TimeMax}}
+	var leaving core.NodeID // shuts down when its handover has ended
 	for step := range uint64(3000) {
 		if random := core.Draw(seed, 0, step, 0); random%100 == 0 {
 			for _, e := range randomActions(h.Cluster(), random/100) {
 				do(e)
+				if transfer, is := e.(core.TransferLeader); is && random/100%3 == 0 {
+					leaving = transfer.Node
+				}
 			}
+		} else if leaving != 0 && hasHandedOver(h.Cluster().Nodes()[leaving-1]) {
+			do(core.Crash{Node: leaving, How: core.CrashClean})
+			leaving = 0
 		} else if e, ok := scheduler.Next(h.Cluster()); ok {
 			do(e)
 		}
@@ -59,9 +72,14 @@ func playRandomly(t *testing.T, seed uint64) (*history.History, *witness) {
 	return h, w
 }
 
+func hasHandedOver(n *core.Node) bool {
+	_, handsOver := n.Transferee()
+	return !handsOver && n.State().Leader != 0
+}
+
 // randomActions returns some events, which the cluster may refuse.
 func randomActions(c *core.Cluster, random uint64) []core.Event {
-	const kinds = 16
+	const kinds = 22
 	count := uint64(len(c.Nodes()))
 	node, other := core.NodeID(random/kinds%count+1), core.NodeID(random/kinds/count%count+1)
 	switch random % kinds {
@@ -95,6 +113,18 @@ func randomActions(c *core.Cluster, random uint64) []core.Event {
 		if !c.IsSound() {
 			return []core.Event{core.Crash{Node: node}, core.WipeDisk{Node: node}, core.Restart{Node: node}}
 		}
+	case 13:
+		return []core.Event{core.SetDisk{Node: node, Speed: 20}, core.SetDisk{Node: other, Speed: 50}}
+	case 14:
+		return []core.Event{core.SetDisk{Node: node, Speed: 1000}, core.SetLink{Link: c.Config().Link}}
+	case 15:
+		lossy := c.Config().Link
+		lossy.Loss = 300
+		return []core.Event{core.SetLink{Link: lossy}}
+	case 16, 17, 18:
+		if leader := c.Leader(nil); leader != nil {
+			return []core.Event{core.TransferLeader{Node: leader.ID(), To: other}}
+		}
 	}
 	return []core.Event{core.Restart{Node: node}}
 }
@@ -114,6 +144,7 @@ func factsOf(h *history.History) facts {
 func TestTheRecordAgreesWithANaiveCalculation(t *testing.T) {
 	t.Parallel()
 	var outages, abandoned, lost int
+	kinds := map[availability.CauseKind]int{}
 	for seed := range suite.Sizes[uint64](6, 45, 300) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			h, w := playRandomly(t, seed)
@@ -122,14 +153,24 @@ func TestTheRecordAgreesWithANaiveCalculation(t *testing.T) {
 			for _, o := range got.Outages {
 				require.GreaterOrEqual(t, o.Length(), core.Millisecond)
 				require.NotZero(t, o.Cause.Leader)
-				require.False(t, o.Cause.Kind == availability.Unknown && o.Leaderless >= core.Millisecond, "%+v", o)
-				o.Event, o.Cause = 0, availability.Cause{}
+				require.False(t, o.Cause.Kind == availability.Unknown && o.Leaderless > 0 && o.Length() <= clientTimeout, "%+v", o)
+				kinds[o.Cause.Kind]++
+				o.Event, o.Cause, o.CauseEvent, o.IsStuck = 0, availability.Cause{}, 0, false
 				periods = append(periods, o)
 				if o.IsAbandoned {
 					abandoned++
 				}
 			}
-			require.Equal(t, w.outages(clientTimeout), periods)
+			naive := w.outages(clientTimeout)
+			var want []availability.Outage
+			for _, p := range naive {
+				want = append(want, p.Outage)
+			}
+			require.Equal(t, want, periods)
+			for i, p := range naive {
+				w.checkCause(t, p, got.Outages[i])
+				w.checkCoverage(t, p, got.Outages[i])
+			}
 			require.Equal(t, w.lost(), got.Total.Lost)
 			require.False(t, h.Cluster().IsSound() && got.Total.Lost > 0)
 			var ended []availability.Request
@@ -145,7 +186,7 @@ func TestTheRecordAgreesWithANaiveCalculation(t *testing.T) {
 			checkReplays(t, h, got)
 		})
 	}
-	t.Log(outages, "outages,", abandoned, "abandoned,", lost, "lost writes")
+	t.Log(outages, "outages,", abandoned, "abandoned,", lost, "lost writes; causes:", kinds)
 	require.NotContains(t, []int{outages, lost}, 0)
 }
 
@@ -200,9 +241,10 @@ func checkReplays(t *testing.T, h *history.History, want facts) {
 }
 
 func withoutEvents(f facts) facts {
+	f.Total.Longest.CauseEvent = 0
 	f.Total.Longest.Event, f.Outages, f.Requests = 0, slices.Clone(f.Outages), slices.Clone(f.Requests)
 	for i := range f.Outages {
-		f.Outages[i].Event = 0
+		f.Outages[i].Event, f.Outages[i].CauseEvent = 0, 0
 	}
 	for i := range f.Requests {
 		f.Requests[i].Event, f.Requests[i].EndEvent = 0, 0

@@ -1,6 +1,11 @@
 package availability
 
-import "glassraft/core"
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+)
 
 // leaderlessMin is the shortest time without a working leader that makes a wait an outage.
 const leaderlessMin = core.Millisecond
@@ -9,15 +14,32 @@ const leaderlessMin = core.Millisecond
 type wait struct {
 	isRunning bool
 	from      core.Time
-	event     int // see Outage.Event
-	cause     Cause
+	event     int  // see Outage.Event
 	isOverdue bool // it has exceeded a client's timeout
+
+	failures       int  // see Outage.Failures
+	hasFailedWrite bool // one of them was a write
 
 	hasLostLeader bool
 	lostAt        core.Time // when the leader was first lost
-	blamesLoss    bool      // that loss is the cause
+	leaderless    stopwatch
 
-	leaderless, withoutMajority stopwatch
+	current holdUp
+	since   core.Time // when current began
+	shares  [6]share  // of the earlier hold-ups; if there are more, a new one replaces the shortest
+}
+
+// share is the time for which one cause has held up a wait, by obstacle.
+type share struct {
+	holdUp
+	times [obstacles]core.Time
+}
+
+func (s share) total() (sum core.Time) {
+	for _, t := range s.times {
+		sum += t
+	}
+	return sum
 }
 
 // stopwatch adds up the time in which a condition has held.
@@ -40,58 +62,67 @@ func (s *stopwatch) total(now core.Time) core.Time {
 }
 
 // outage returns the wait up to now if it is an outage, and otherwise the zero value.
-func (w *wait) outage(now core.Time) Outage {
-	o := Outage{From: w.from, To: now, Event: w.event, Leaderless: w.leaderless.total(now), Cause: w.cause}
+func (w wait) outage(now core.Time) Outage {
+	o := Outage{From: w.from, To: now, Event: w.event, Leaderless: w.leaderless.total(now), Failures: w.failures}
 	if !w.isOverdue && o.Leaderless < leaderlessMin {
 		return Outage{}
 	}
-	o.Cause.LackedMajority = w.withoutMajority.total(now) > 0
+	w.settle(now)
+	var longest share
+	for _, s := range w.shares {
+		isOrdinaryLatency := s.Kind == Unknown && !w.isOverdue
+		if s.total() > longest.total() && !isOrdinaryLatency {
+			longest = s
+		}
+	}
+	times := longest.times[:]
+	o.Cause, o.CauseEvent = longest.with(Obstacle(slices.Index(times, slices.Max(times)))).Cause, longest.event
 	return o
 }
 
+// blame takes note of what holds the clients up from now on.
+func (w *wait) blame(now core.Time, h holdUp) {
+	if h != w.current {
+		w.settle(now)
+		w.current = h
+	}
+}
+
+// settle adds the time of the current hold-up to its share. The share takes the hold-up's kind, because that of a handover
+// changes with its outcome.
+func (w *wait) settle(now core.Time) {
+	h, shares := w.current, w.shares[:]
+	if h.Kind == DisksSlow { // It is one cause, whether or not it has cost the cluster its leader.
+		h.event = 0
+	}
+	i := slices.IndexFunc(shares, func(s share) bool { return s.event == h.event && (h.event != 0 || s.Kind == h.Kind) })
+	if i < 0 {
+		i = slices.Index(shares, slices.MinFunc(shares, func(a, b share) int { return cmp.Compare(a.total(), b.total()) }))
+		shares[i] = share{}
+	}
+	h.Nodes |= shares[i].Nodes
+	shares[i].holdUp = h
+	shares[i].times[h.Obstacle] += now - w.since
+	w.since = now
+}
+
 // noteLeaderless takes note of an event after which there is no working leader.
-func (w *wait) noteLeaderless(c *core.Cluster, loss Cause) {
-	now := c.Now()
-	w.leaderless.set(now, true)
-	w.withoutMajority.set(now, loss.LackedMajority)
+func (w *wait) noteLeaderless(c *core.Cluster) {
+	w.leaderless.set(c.Now(), true)
 	if !w.hasLostLeader {
-		w.hasLostLeader, w.lostAt, w.blamesLoss = true, now, w.cause.Kind == Unknown
-		if w.blamesLoss {
+		w.hasLostLeader, w.lostAt = true, c.Now()
+		if !w.isOverdue {
 			w.event = c.Events()
 		}
 	}
-	if w.blamesLoss && now == w.lostAt { // Another fault at the same instant can change the diagnosis.
-		w.cause = loss
-	}
 }
 
-// noteLeader takes note of an event after which there is a working leader.
-func (w *wait) noteLeader(now core.Time) {
-	if !w.leaderless.isRunning {
-		return
-	}
+// noteLeader takes note of the event after which a leader works again. loss says why none did.
+func (w *wait) noteLeader(now core.Time, loss holdUp) {
 	w.leaderless.set(now, false)
-	w.withoutMajority.set(now, false)
+	w.blame(now, loss)
 	if w.outage(now) == (Outage{}) { // The fault was repaired at once, so it must not be blamed for a later one.
-		w.hasLostLeader, w.cause = false, Cause{}
-	}
-}
-
-// noteHandover records what becomes of a handover that is the wait's cause.
-func (w *wait) noteHandover(fx core.Effect) {
-	switch fx := fx.(type) {
-	case core.TransferAborted:
-		if fx.Node == w.cause.Leader {
-			w.cause.Kind = HandoverFailed
-		}
-	case core.NodeCrashed:
-		switch {
-		case fx.Node != w.cause.Leader:
-		case fx.How == core.CrashClean:
-			w.cause.Kind = ShutDown
-		case w.leaderless.isRunning:
-			w.cause.Kind = Crashed
-		}
+		w.hasLostLeader = false
 	}
 }
 

@@ -41,9 +41,12 @@ func (c *Comparison) Outage() Row {
 	return c.Rows[writeOutage]
 }
 
-// largestChange returns the row, other than the outage, whose means clearly differ by the largest ratio. It returns a minor
-// figure only if no other differs.
+// largestChange returns the row, other than the outage, whose means clearly differ by the largest ratio. Failed requests
+// come before any other figure, and it returns a minor one only if no other differs.
 func (c *Comparison) largestChange(outage Row) (largest Row, exists bool) {
+	if failed := c.Rows[failedRequests]; failed.Differs() {
+		return failed, true
+	}
 	size := func(r Row) float64 {
 		a, b := r.Mean[A].Amount, r.Mean[B].Amount
 		if r.IsMinor {

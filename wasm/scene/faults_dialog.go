@@ -50,7 +50,7 @@ func (f faultsForm) drawNetwork() {
 // focus, because focusing a text field would open the on-screen keyboard.
 func (f faultsForm) drawLevel(isTouch bool) {
 	field := f.field("level")
-	row := f.section("card", field.Label, "Crashes, cut links and lost messages. They add to the settings above, and undo your own faults.")
+	row := f.section("card", field.Label, "Crashes, cut links and lost messages. They add to the settings above, and to your own faults.")
 	levels := f.Add(row, "faults.levels", "div", "class", "levels")
 	for _, o := range field.Options() {
 		f.Text(levels, levels+"."+o.Value, "button", o.Label, "type", "button", "aria-pressed", fmt.Sprint(o.Value == f.dialog.Values["level"]),

@@ -156,6 +156,10 @@ func TestTypedQuestionsFindTheirAnswersFirst(t *testing.T) {
 		{"how do I upgrade all nodes", "rolling-restart", "one node at a time"},
 		{"graceful", "maintenance", "Transfer leadership"},
 		{"graceful shutdown", "maintenance", "Transfer leadership"},
+		{"does a slow disk cause elections", "slow-disk", "heartbeats"},
+		{"what if a follower's disk is slow", "slow-disk", "majority"},
+		{"the leader's disk hangs but its heartbeats go on", "hung-disk", "heartbeats"},
+		{"what if the leader can't write to its disk", "hung-disk", "heartbeats"},
 		{"downtime", "downtime", "election timeout"},
 		{"is there downtime when a follower crashes", "downtime", "election timeout"},
 	} {

@@ -68,6 +68,9 @@ func specialLabel(m *app.Model, id action.ID) say.Text {
 		if try.Shown >= 0 && try.Shown != try.GoesOnWith {
 			return say.Fill("Undo and go on with {letter}", optionLetter(try.GoesOnWith))
 		}
+		if try.Shown >= 0 && try.GoesBack {
+			return say.Fill("Go back, and go on with {letter}", optionLetter(try.GoesOnWith))
+		}
 		return say.Fill("Go on with {letter}", optionLetter(try.GoesOnWith))
 	case m.Lessons.Player().ShowsOption() && !m.Lessons.Playback().Active():
 		return "Undo and continue"

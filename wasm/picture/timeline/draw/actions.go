@@ -63,7 +63,7 @@ func actionLabels(m *app.Model, a stripAxis, s session.Story) []label {
 		for _, i := range slices.Backward(m.Timeline.LastShown(s, n.items, notchItemsMax)) {
 			item := s.Story.Item(i)
 			at, mark := m.Timeline.Position(item.Event), h.Mark(h.Line()[item.Event-1])
-			l := label{x: a.x(at), text: item.Text, brief: briefAction(&item, &mark)}
+			l := label{x: a.x(at), text: item.Text, brief: briefAction(&item, &mark, h.Event(h.Line()[item.Event-1]))}
 			switch {
 			case item.Deed == "" || at <= a.Start:
 			case slices.Contains(repairKinds, mark.Kind):
@@ -77,10 +77,11 @@ func actionLabels(m *app.Model, a stripAxis, s session.Story) []label {
 }
 
 // briefAction returns a shorter label for the actions that tend to come in numbers, and "" for the others.
-func briefAction(item *story.Item, mark *history.Mark) say.Text {
+func briefAction(item *story.Item, mark *history.Mark, e core.Event) say.Text {
 	isAboutOneNode := item.LastEvent == item.Event
+	crash, _ := e.(core.Crash)
 	switch {
-	case mark.Kind == core.KindCrash && isAboutOneNode:
+	case crash.How == core.CrashClean && isAboutOneNode: // A crash keeps its label, so that the two can be told apart.
 		return say.Fill("{node} down", mark.Node) // Translators: a short label on the timeline.
 	case mark.Kind == core.KindRestart && isAboutOneNode:
 		return say.Fill("{node} up", mark.Node) // Translators: a short label on the timeline.

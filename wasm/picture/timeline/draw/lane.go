@@ -135,17 +135,14 @@ func describeLane(total availability.Summary, ongoing availability.Outage) say.T
 		sentences = append(sentences, say.Count(total.Answers,
 			"The clients got {n} answer, which took {time}.", "The clients got {n} answers, and the slowest took {time}.", availability.Duration(total.Slowest)))
 	}
-	if total.Outages > 0 {
-		sentences = append(sentences, say.Count(total.Outages,
-			"Writes paused {n} time, for {time}.", "Writes paused {n} times, for up to {time}.", availability.Duration(total.Longest.Length())))
+	if total.Outages > 0 || total.Writes > 0 && ongoing.Length() == 0 {
+		sentences = append(sentences, total.OutagesText())
 	}
 	switch {
 	case ongoing.Length() > 0:
 		sentences = append(sentences, say.Text("At the end of the chart, no write is being answered."))
 	case total.Writes == 0:
 		sentences = append(sentences, say.Text("No write has been answered yet."))
-	case total.Outages == 0:
-		sentences = append(sentences, say.Text("There was no outage."))
 	}
 	return say.Sentences(sentences...)
 }

@@ -90,7 +90,7 @@ func TestOnlyTheLeadersCrashLeavesAGap(t *testing.T) {
 	require.Len(t, gaps, 1)
 	require.InDelta(t, xOf(m, outage.From), gaps[0].X, 0.1)
 	lane, _ := scenetest.RequireTestID(t, m, "strip.clients")
-	require.Contains(t, scenetest.Attr(lane, "aria-label"), "Writes paused 1 time, for "+availability.Duration(outage.Length()))
+	require.Contains(t, scenetest.Attr(lane, "aria-label"), "Writes paused once, for "+availability.Unbroken(outage.Length()))
 }
 
 func TestOnAPhoneEachOutageHasALabelAndOneHasWords(t *testing.T) {
@@ -183,7 +183,7 @@ func TestALessonHasTheLaneInEveryStepAndGivesNothingAway(t *testing.T) {
 		pagetest.Press(t, m, action.LessonContinue)
 	}
 	end := m.Session.Total()
-	require.NoError(t, m.Update(app.ScrubStrip{Fraction: 0.2}))
+	require.NoError(t, m.Update(app.Scrub{Index: end / 5}))
 	require.Equal(t, end, m.Session.Total())
 	require.Empty(t, outageLabels(m))
 	require.NotContains(t, scenetest.Words(m, "strip."), "crashed")
@@ -249,4 +249,19 @@ func TestATallLaneHasAFinerScale(t *testing.T) {
 	require.Contains(t, scenetest.Words(m, "strip.clients.scales"), "≥ 1 s | 0.1 s | 0 s")
 	require.NoError(t, m.Update(app.Resize{Root: ui.RootStrip, Size: stage.Size{Width: stripWidth, Height: 171}}))
 	require.Contains(t, scenetest.Words(m, "strip.clients.scales"), "≥ 1 s | 500 ms | 250 ms | 100 ms | 25 ms | 0 s")
+}
+
+func TestAnOutageThatIsStillCountingSaysSo(t *testing.T) {
+	t.Parallel()
+	require.Regexp(t, `^no writes for \d+ ms so far$`, outageLabels(loaded(t, "crash 1", "run for 50ms"))[0])
+}
+
+func TestACrashIsNotLabelledLikeAPlannedStop(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, threeLed+startClients+strings.Repeat("shut-down 2\nrun for 500ms\nrestart 2\nrun for 500ms\ncrash 3\nrun for 500ms\nrestart 3\nrun for 500ms\n", 2))
+	resizeStrip(t, m, 400)
+	words := scenetest.Words(m, "strip.actions")
+	require.Contains(t, words, "S2 down")
+	require.Contains(t, words, "S3 crashed")
+	require.NotContains(t, words, "S3 down")
 }

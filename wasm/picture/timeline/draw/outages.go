@@ -89,7 +89,8 @@ func (c outageChart) drawInFront(b *ui.Builder, titleEnd float64) {
 		for _, o := range outages {
 			gap, length := c.gapOf(o), availability.Duration(o.Length())
 			brackets.WriteString("M" + ui.Coord(gap.from) + " " + ui.Coord(laneTop+4) + "v-4H" + ui.Coord(gap.to) + ui.When(o != c.ongoing, "v4"))
-			labels = append(labels, label{x: (gap.from + gap.to) / 2, text: say.Fill("no writes for {time}", length), brief: length})
+			text := ui.Either(o == c.ongoing, say.Fill("no writes for {time} so far", length), say.Fill("no writes for {time}", length))
+			labels = append(labels, label{x: (gap.from + gap.to) / 2, text: text, brief: length})
 		}
 		if len(labels) > 0 { // Without any words, the lengths would read as latencies.
 			// Translators: a short label for a write outage in a chart.
