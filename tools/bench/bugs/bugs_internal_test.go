@@ -91,3 +91,13 @@ func TestOnlyCommandsThatDriveTheRunCount(t *testing.T) {
 	const script = "glassraft 1\nconfig seed=1\ntitle A\n\nadd-nodes 1\ncampaign 1\n# why\nsay So.\nexpect not recovers\nquiet all\n"
 	require.Equal(t, 3, countCommands(script))
 }
+
+// An undecided search has missed its bug, which is no reason to end the measurement.
+func TestOnlyAnUnexpectedStatusIsAnError(t *testing.T) {
+	t.Parallel()
+	h := hunter{program: "sh", secondsMax: 20}
+	for status, isError := range map[string]bool{"0": false, "1": false, "2": true, "3": false} {
+		_, err := h.start(t.Context(), "", "-c", "exit "+status)
+		require.Equal(t, isError, err != nil, "status %s", status)
+	}
+}

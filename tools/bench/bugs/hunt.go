@@ -145,18 +145,20 @@ func (h hunter) check(ctx context.Context, o outcome, file string) (outcome, err
 	return o, failed
 }
 
-// killed is the status of a process that has used up its processor time.
-const killed = -1
+const (
+	killed    = -1 // the status of a process that has used up its processor time
+	undecided = 3  // the status of a search that has found nothing, and proves nothing
+)
 
 // process is what the program did.
 type process struct {
-	status         int // 0, 1 or killed
+	status         int // 0, 1, undecided or killed
 	stdout, stderr string
 	spent          time.Duration
 }
 
 // start runs the program to its end on one core, with the bug that id names or with none. It returns an error if the program
-// neither succeeds, nor fails like a test, nor runs out of time.
+// neither succeeds, nor fails like a test, nor is undecided, nor runs out of time.
 func (h hunter) start(ctx context.Context, id string, args ...string) (process, error) {
 	// A limit on processor time, unlike a timeout, gives the same result on a busy machine.
 	limited := fmt.Sprintf(`ulimit -t %d && exec "$@"`, h.secondsMax)
@@ -171,7 +173,8 @@ func (h hunter) start(ctx context.Context, id string, args ...string) (process, 
 	}
 	p := process{state.ExitCode(), stdout.String(), stderr.String(), state.UserTime() + state.SystemTime()}
 	// The kernel's account of the time is not exact. A much earlier signal has another cause.
-	if p.status > 1 || p.status == killed && p.spent.Seconds() < float64(h.secondsMax)/2 {
+	wasKilledEarly := p.status == killed && p.spent.Seconds() < float64(h.secondsMax)/2
+	if p.status > 1 && p.status != undecided || wasKilledEarly {
 		return p, fmt.Errorf("glassraft %s: %w\n%s", args[0], err, p.stderr)
 	}
 	return p, nil
