@@ -31,6 +31,7 @@ type judge struct {
 	applies             map[[3]uint64]core.Applied // by node (0: any), index and term
 	refused             []core.NodeID              // whose machine has refused an entry in this step
 	handles             map[core.HandleID]*core.Handle
+	ribbonEnds          int // how many ends of pieces have been checked
 	drawn               map[string]vdom.Element
 }
 
@@ -70,7 +71,7 @@ func (j *judge) check(kind, key string, right bool) {
 }
 
 var judged = regexp.MustCompile(`^(log|node|chip|headline|inspect)`)
-var digits, rowPart = regexp.MustCompile(`\d+`), regexp.MustCompile(`^log\.(\d+)\.(|block\.|lost\.|replaced\.)\d+$`)
+var digits, rowPart = regexp.MustCompile(`\d+`), regexp.MustCompile(`^log\.(\d+)\.(|ribbon\.|lost\.|replaced\.)\d+$`)
 
 func numbers(text string) (list []uint64) {
 	for _, word := range digits.FindAllString(text, 5) {
@@ -89,7 +90,7 @@ func (j *judge) read(s vdom.Scene) (parts [][]string) {
 		}
 		for _, e := range g.Elements {
 			j.drawn[e.Key] = e
-			if part := rowPart.FindStringSubmatch(e.Key); part != nil {
+			if part := rowPart.FindStringSubmatch(e.Key); part != nil && !j.is(e.Key, "merged") { // A merged entry is invisible.
 				parts = append(parts, part)
 			}
 		}
@@ -99,6 +100,7 @@ func (j *judge) read(s vdom.Scene) (parts [][]string) {
 
 func (j *judge) look(m *app.Model, s vdom.Scene) {
 	parts := j.read(s)
+	scale := j.readScale()
 	var nodes []node
 	var leader node
 	for _, n := range j.twin.Nodes() {
@@ -121,14 +123,11 @@ func (j *judge) look(m *app.Model, s vdom.Scene) {
 				j.check("one committed entry per index", key, committed[index] == "" || committed[index] == what)
 				committed[index] = what
 			}
-		case "block.":
-			last := numbers(scenetest.Attr(j.drawn[key+".runs"], "data-last"))[0]
-			for i := index; i <= last; i++ {
+		case "ribbon.":
+			first, last := j.stretch(key, o, leader, scale)
+			for i := first; i <= last; i++ {
 				shown[[2]uint64{id, i}] = true
 			}
-			a, b := o.log[index].GetTerm(), o.log[last].GetTerm()
-			terms := ui.Either(a == b, fmt.Sprintf("term %d,", a), fmt.Sprintf("terms %d to %d,", a, b))
-			j.check("block", key, strings.Contains(label, terms) && strings.Contains(label, "uncommitted") == (o.commit < index))
 		case "replaced.":
 			j.check("only on disk", key, (isRange || o.disk[index].GetTerm() == at[1]) && !same(o.disk[index], o.log[index]))
 			j.check("disk line's shading", key, j.is(key+".entry", "committed") == (index <= o.hard.GetCommit()))
@@ -142,6 +141,7 @@ func (j *judge) look(m *app.Model, s vdom.Scene) {
 	for _, o := range nodes {
 		j.row(o, nodes)
 		j.snapshots(o)
+		j.snapshotEnds(o, scale)
 		if j.isStorage {
 			j.hardState(o)
 			j.tags(o, m.Session.Situation() != nil)
@@ -182,6 +182,11 @@ func (j *judge) cell(key string, o, leader node, index, term uint64) {
 		j.check("stored", key, j.is(box, "unsaved") != (same(e, o.disk[index]) && o.pending == 0))
 	} else {
 		j.check("inside the state machine", key, j.isStorage && j.is(key, "applied"))
+	}
+	if digit, has := j.drawn[box+".digit"]; has {
+		j.check("digit", key, digit.Text == fmt.Sprint(term))
+		head := fmt.Sprint("log.index.", index)
+		j.check("digit is under its index", key, j.drawn[head+".text"].Text == fmt.Sprint(index))
 	}
 	covered := index <= o.snapshot.GetMetadata().GetIndex()
 	j.check("in the snapshot", key, j.is(key, "covered") == covered)

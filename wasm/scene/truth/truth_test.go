@@ -42,13 +42,27 @@ func TestRandomRunsAreDrawnTruly(t *testing.T) {
 	for seed := range uint64(suite.Sizes(2, 8, 52)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			playInBothViews(t, randomRun(t, seed))
+			playInBothViews(t, randomRun(t, seed, 0))
 		})
 	}
 }
 
-// randomRun returns a script. The seeds take turns: synchronous disks, slow asynchronous ones, a buggy driver and fast asynchronous disks.
-func randomRun(t *testing.T, seed uint64) string {
+func TestLongLogsAreDrawnTruly(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(suite.Sizes(1, 4, 24)) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			text := randomRun(t, seed, 20)
+			for _, view := range []string{"nodes", "storage"} {
+				require.Greater(t, play(t, text, view, action.NextEvent).ribbonEnds, 100)
+			}
+		})
+	}
+}
+
+// randomRun returns a script, in which leaders now and then get a burst of writes. The seeds take turns: synchronous disks,
+// slow asynchronous ones, a buggy driver and fast asynchronous disks.
+func randomRun(t *testing.T, seed uint64, burst int) string {
 	draw := func(purpose, bound uint64) uint64 { return core.Draw(seed, purpose, 0, 0) % bound }
 	async, durable, bug := seed%4 > 0, draw(1, 2) == 0, "none"
 	switch bugs := core.AllBreaks(); seed % 4 {
@@ -61,9 +75,17 @@ func randomRun(t *testing.T, seed uint64) string {
 		"add-nodes %d voters=(1,2,3)\ncampaign 1\nstabilize\nadd-clients 2 operations=100 keys=2 reads=20%% timeout-us=60000\n",
 		seed+1, async, durable, draw(2, 3) == 0, bug, 3+draw(3, 2))).Session.History()
 	c, events := h.Cluster(), h.Events()
-	weather := schedule.Options{CompactAfter: core.Index(draw(4, 4)),
+	weather := schedule.Options{CompactAfter: core.Index(draw(4, 4)) * core.Index(1+burst),
 		Weather: schedule.Weather{Hostility: schedule.Rough + schedule.Hostility(seed/4%2), Seed: seed, Until: 1 << 40}}
 	for i := range uint64(suite.Sizes(400, 1200, 1200)) {
+		for _, n := range c.Nodes() {
+			for k := 0; k < burst && n.IsLeader() && draw(20_000+i, 30) == 0; k++ {
+				write := core.Propose{Node: n.ID(), Request: "set x 1"}
+				if _, err := c.Do(write); err == nil {
+					events = append(events, write)
+				}
+			}
+		}
 		e, ok := weather.Next(c)
 		if draw(100+i, 12) == 0 || !ok {
 			e, _ = schedule.Chaos(c, draw(10_000+i, 1<<60), 1)
@@ -87,7 +109,7 @@ func playInBothViews(t *testing.T, text string) {
 }
 
 // play steps through a script, and judges each picture.
-func play(t *testing.T, text, view string, step action.ID) {
+func play(t *testing.T, text, view string, step action.ID) *judge {
 	m := pagetest.Page(t, 3)
 	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 1400, Height: 820}})
 	require.NoError(t, m.Load(text))
@@ -122,4 +144,5 @@ func play(t *testing.T, text, view string, step action.ID) {
 		require.NoError(t, m.Seek(twin.Events()))
 		j.inspector(m)
 	}
+	return &j
 }

@@ -2,6 +2,7 @@ package draw_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,6 +14,7 @@ import (
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // ledBy1 returns the script of a cluster in which S1 leads, and x is 1.
@@ -163,4 +165,18 @@ func TestANodeShowsThatItWaitsForABlockingWrite(t *testing.T) {
 	} {
 		require.Equal(t, want, scenetest.WordsIn(scene.Draw(scenetest.AfterScript(t, start+lines+"\n")), "node.1"), lines)
 	}
+}
+
+func TestASlowDiskLooksUnlikeAHungOneAndItsBadgeCoversTheTimer(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, ledBy1(5)+"disk 2 hang\ndisk 3 10%\n")
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: phoneSize})
+	s := scene.Draw(m)
+	sign := func(key string) string { return scenetest.Attr(scenetest.Elements(s)[key+".badge.sign"], "d") }
+	require.NotEmpty(t, sign("node.2"))
+	require.NotEmpty(t, sign("node.3"))
+	require.NotEqual(t, sign("node.2"), sign("node.3"))
+	order := func(key string) int { return slices.IndexFunc(s, func(g *vdom.Group) bool { return g.Key() == key }) }
+	require.Positive(t, order("timer.3"))
+	require.Greater(t, order("node.3.badge"), order("timer.3"))
 }

@@ -171,11 +171,14 @@ func (r *row) drawNumbers(c *canvas, parent string, p progressMark) {
 			}
 		}
 	}
-	if p.nextWas > 0 {
+	switch {
+	case p.nextWas == 0:
+		label(".next.words", nextText(p.next), next+gap, 1, "coloured")
+	case was+gap+smallWidth(nextWasText(p.nextWas)) > c.rightEdge(): // The log fills the table.
+		label(".next.words", ui.Commas(nextText(p.next), nextWasText(p.nextWas)), next-gap, -1, "coloured")
+	default:
 		label(".next.words", nextText(p.next), next-gap, -1, "coloured")
 		label(".was.words", nextWasText(p.nextWas), was+gap, 1, "soft")
-	} else {
-		label(".next.words", nextText(p.next), next+gap, 1, "coloured")
 	}
 	label(".match.words", matchText(p.match), max(match, c.grid[0].Left+smallWidth(matchText(p.match))), -1, "coloured")
 	if p.awaitsSnapshot {
