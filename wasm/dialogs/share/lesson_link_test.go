@@ -101,7 +101,7 @@ func TestTheAuthorKeepsTheSpeakersNotes(t *testing.T) {
 		require.NoError(t, x.Update(app.Act{ID: action.SaveSharedLesson}))
 		files := x.Window.TakeRequests()
 		full, shared := files[0].(browser.Download), files[1].(browser.Download)
-		require.Equal(t, text, string(shared.Bytes))
+		require.Equal(t, script.WithMark(text, script.MeaningsToday), string(shared.Bytes))
 		require.NotEqual(t, full.Name, shared.Name)
 		y := pagetest.Animated(t)
 		require.NoError(t, y.Update(app.FileOpened{Name: full.Name, Content: full.Bytes}))
