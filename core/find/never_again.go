@@ -27,7 +27,7 @@ import (
 //
 // Like Never, it logs which checks were off or incomplete, and fails the test if it can't tell whether the bug is there:
 //
-//   - The condition can't be checked, has a constant comparison, or names a node that the script lacks.
+//   - The condition can't be checked, has a constant comparison or a variable, or names a node that the script lacks.
 //   - One of the final expect commands has violated(P), and the world doesn't check the property P at all.
 //   - The script expects a wrong answer after a retried request, and World.Retries is not set.
 //   - World.State is not set, although the script's say line compares states, or although snapshots of the same index
@@ -44,7 +44,7 @@ func NeverAgain(t T, w World, text string) {
 	t.Helper()
 	file, err := script.Parse(unindented(text))
 	if err == nil {
-		err = cmp.Or(file.CheckVersion(), w.validateForScript(), w.checkMachine())
+		err = cmp.Or(file.CheckVersion(), w.validateForScript(), w.checkMachine(), checkNamesNodes(file))
 	}
 	if err != nil {
 		t.Errorf("%v", err)
@@ -159,6 +159,20 @@ func cutQuietPhase(file *script.File) {
 			file.Commands = file.Commands[:n-2]
 		}
 	}
+}
+
+// checkNamesNodes returns an error if a script's final condition has a variable. The condition is checked from the first
+// event on, when the variable has no node yet.
+func checkNamesNodes(file *script.File) error {
+	if len(file.Commands) == 0 {
+		return nil
+	}
+	last := file.Commands[len(file.Commands)-1]
+	_, hasVariable := last.Action.(script.OfLeader)
+	if _, isExpect := script.Outline(last.Action).(script.Expect); isExpect && hasVariable {
+		return fmt.Errorf("line %d: the condition that must never hold can't have a variable; replace the variable with its node, such as S1", last.Line)
+	}
+	return nil
 }
 
 // cutCondition removes the commands that describe the failure: those at the end of a script, and those that expect a

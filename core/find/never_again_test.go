@@ -221,3 +221,11 @@ func TestANodeThatJoinsLaterDoesNotKeepARunFromBeingJudged(t *testing.T) {
 	t.Parallel()
 	find.NeverAgain(t, find.Usual(), singleLeader+"add-nodes 1\nstabilize\nexpect not S2.up\n")
 }
+
+// As an ordinary expect, the line would pass for as long as the bug is there.
+func TestNeverAgainRejectsAVariableInItsCondition(t *testing.T) {
+	t.Parallel()
+	require.Contains(t, againErrors(t, find.World{}, singleLeader+"expect leader = $leader\n"), "replace the variable with its node")
+	require.Contains(t, againErrors(t, find.World{}, singleLeader+"expect leader = S1\n"), "leader = S1 at event")
+	require.Empty(t, againErrors(t, find.World{}, singleLeader+"propose $leader set x 1\n"))
+}
