@@ -16,7 +16,7 @@
 //     script's "allow" lines list the moves that the player may make.
 //   - A claim is the move that declares the challenge impossible, for one of several multiple-choice reasons.
 //   - A result is what a player submits: the script plus the player's moves. It is graded by replaying the moves,
-//     with the meanings (script.Meanings) of the release in which they were made.
+//     with the meanings (script.Meanings) of the teacher's challenge.
 //
 // # Quizzes
 //

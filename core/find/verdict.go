@@ -194,9 +194,9 @@ func (r Result) summary(c script.Condition) verdict.Random {
 	}
 }
 
-// ClusterVerdict adds to Verdict if the subject of the search is the cluster itself, as in "glassraft find". It returns an
-// error if you chose the cluster, and the search skipped a run that a known liveness bug had left stuck; see
-// World.SkipKnownFaults.
+// ClusterVerdict returns an error if you chose the cluster, and the search skipped a run that a known liveness bug had
+// left stuck; see World.SkipKnownFaults. Call it in addition to Verdict if the subject of the search is the cluster
+// itself, as in "glassraft find".
 func (r Result) ClusterVerdict(c script.Condition) error {
 	var stuck []string
 	for _, fault := range knownfault.All() {

@@ -72,8 +72,8 @@
 // process only the first time that it starts, if you can.
 //
 // A [Network] refuses a reused ID in Start. A node whose Transport is a bare Network, without a wrapper, therefore
-// doesn't wait, and a majority of such nodes can form a cluster. Any other member that misses the first election may
-// be unable to vote until a leader has reached it.
+// doesn't wait, and a majority of such nodes can form a cluster. A member with any other transport that misses the first
+// election may be unable to vote until a leader has reached it.
 //
 // # Limits
 //

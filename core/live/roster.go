@@ -84,6 +84,8 @@ func (r *roster) merge(id core.NodeID, other incarnation) (isChanged bool) {
 	return true
 }
 
+// decodeIncarnation reads an entry of a roster, which has the number in Vote, !isConfirmed in Reject, and isOnNetwork as
+// Commit = 1.
 func decodeIncarnation(entry *raftpb.Message) (core.NodeID, incarnation) {
 	i := incarnation{number: entry.GetVote(), isConfirmed: !entry.GetReject(), isOnNetwork: entry.GetCommit() == 1}
 	return core.NodeID(entry.GetFrom()), i
@@ -146,8 +148,8 @@ func (l *loop) mergeRoster(m *raftpb.Message) {
 	listed, _ := incarnationIn(m, l.config.ID)
 	l.roster.awaited = slices.DeleteFunc(l.roster.awaited, func(id core.NodeID) bool {
 		i, isKnown := l.roster.known[id]
-		isNoSurvivor := isKnown && i.number == 0 // It has started twice, and may never list this node.
-		return isNoSurvivor || id == core.NodeID(m.GetFrom()) && listed.number == l.incarnation
+		hasRestarted := isKnown && i.number == 0 // It has started twice, and may never list this node.
+		return hasRestarted || id == core.NodeID(m.GetFrom()) && listed.number == l.incarnation
 	})
 	if hasNews || m.GetType() == raftpb.MsgPreVote {
 		l.sendRoster(l.config.otherPeers()...)

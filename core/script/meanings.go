@@ -24,6 +24,9 @@ const (
 	MeaningsToday   = meanings.Today
 )
 
+// AllMeanings returns the meanings of all releases, newest first.
+func AllMeanings() []Meanings { return meanings.All() }
+
 // ParseMeanings is the inverse of Meanings.String. With an error, it returns MeaningsToday.
 func ParseMeanings(text string) (Meanings, error) { return meanings.Parse(text) }
 
@@ -40,8 +43,8 @@ func Mark(m Meanings) string {
 	return MarkPrefix + m.String() + "\n"
 }
 
-// WithMark returns a script, in UTF-8, with the Mark of m in place of any that it has. MeaningsUnknown therefore removes
-// a mark. An interaction script can't have a mark, and gets none.
+// WithMark returns a script, in UTF-8, with the Mark of m in place of any that it has. An interaction script can't
+// have a mark, and gets none.
 func WithMark(content string, m Meanings) string {
 	text, _, _ := textfile.Decode(content)
 	lines, versionLine := textfile.SplitLines(text), -1
@@ -62,6 +65,9 @@ func WithMark(content string, m Meanings) string {
 	}
 	return strings.Join(slices.Insert(lines, versionLine+1, Mark(m)), "")
 }
+
+// WithoutMark returns a script, in UTF-8, without its Mark.
+func WithoutMark(content string) string { return WithMark(content, MeaningsUnknown) }
 
 // MarkedMeanings returns the meanings that the script's mark names, or MeaningsUnknown if it has none.
 func (f *File) MarkedMeanings() Meanings {

@@ -62,9 +62,9 @@ func (r *Runner) Malformed() (list []LineError) {
 	return list
 }
 
-// UnstatedLine returns the first line that proposes a request without stating its rejection. It finds only requests that
+// LineOfUnstatedRejection returns the first line that proposes a request without stating its rejection. It finds only requests that
 // are not key-value commands. It needs RecordProblems.
-func (r *Runner) UnstatedLine(request string) (line int, found bool) {
+func (r *Runner) LineOfUnstatedRejection(request string) (line int, found bool) {
 	for _, m := range r.problems.requests.malformed {
 		if m.text == request {
 			return m.line, true

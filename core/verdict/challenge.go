@@ -68,13 +68,25 @@ func OfAttempt(a *challenge.Attempt, moveErr error) error {
 	return nil
 }
 
-// OfCopy returns an error unless the challenge inside a result, which the player can alter, equals one of the originals.
-func OfCopy(copied *challenge.Definition, originals []*challenge.Definition) error {
-	switch i := copied.Original(originals); {
+// OfResult is for a result that solves its own copy of the challenge. The player can alter that copy and its mark, so
+// OfResult returns an error unless the copy equals one of the originals, and the moves solve that original too.
+func OfResult(c *challenge.Challenge, originals []*script.File) error {
+	var definitions []*challenge.Definition
+	for _, file := range originals {
+		definitions = append(definitions, challenge.DefinitionOf(file))
+	}
+	copied := c.Definition()
+	i := copied.Original(definitions)
+	switch {
 	case i < 0:
 		return errors.New("there is no original to compare the result's copy of the challenge with")
-	case !copied.SameAs(originals[i]):
-		return fmt.Errorf("the result's copy of %q differs from the original in %s", originals[i].Title, copied.Differences(originals[i]))
+	case !copied.SameAs(definitions[i]):
+		return fmt.Errorf("the result's copy of %q differs from the original in %s", definitions[i].Title, copied.Differences(definitions[i]))
+	case originals[i].Meanings == c.Meanings():
+		return nil
+	}
+	if original, err := challenge.Of(originals[i]); err != nil || OfAttempt(original.Replay(c.Result.Lines)) != nil {
+		return fmt.Errorf("the moves solve %q with the meanings of %v, but the original has those of %v", definitions[i].Title, c.Meanings(), originals[i].Meanings)
 	}
 	return nil
 }

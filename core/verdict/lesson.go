@@ -96,7 +96,7 @@ func (t *Task) Failures() (list []Failure) {
 	case !slices.ContainsFunc(t.goals, func(g script.Reach) bool { return !g.Keep }):
 		return []Failure{{Line: t.Line, Err: errors.New("the task has no reach line; add a goal, such as: reach S2 is the leader | leader = S2")}}
 	}
-	switch atStart := challenge.NewGoals(t.goals).After(t.lesson.History(), 0); {
+	switch atStart, _ := t.Play(); { // Without commands, there is no error.
 	case atStart.Met():
 		list = []Failure{{Line: t.Line, Err: errors.New("the goals are met before the reader does anything; add a goal whose condition is still false at the end of the lesson")}}
 	case atStart.Broken():

@@ -68,7 +68,7 @@ func OfRegression(g Regression, end script.Situation, m *machine.Checker) error 
 func (s *Script) UnknownRequests(listed []string) (list []Failure) {
 	const advice = "  If you have renamed the command, rename it in the script. If rejecting it is right, add it to World.Requests.\n"
 	for _, r := range s.machine.Rejections() {
-		line, isUnstated := s.runner.UnstatedLine(r.Request)
+		line, isUnstated := s.runner.LineOfUnstatedRejection(r.Request)
 		if isUnstated && !machine.IsListed(listed, r.Request) && !r.Response.IsSessionError() {
 			list = append(list, Failure{line, fmt.Errorf("the state machine rejected %v, and World.Requests doesn't list it", r), advice})
 		}

@@ -44,6 +44,9 @@ func OfSearch(runs, unjudged int, reason string) error {
 	return nil
 }
 
+// ErrNothingAccepted means that the runs of a search sent requests, but accepted none.
+var ErrNothingAccepted = errors.New("no run accepted a request")
+
 // Random describes a search of random runs that has found nothing.
 type Random struct {
 	Runs, Unjudged int
@@ -63,15 +66,15 @@ func OfRandom(c script.Condition, s Random) error {
 	case s.SnapshotsDiffer && c.AboutSafety():
 		return machine.ErrNeedsState
 	case err == nil && s.SendsRequests && !s.AcceptsRequest:
-		return errors.New("no run accepted a request, so next to nothing was tested; allow more events or runs, or fewer faults")
+		return fmt.Errorf("%w, so next to nothing was tested; allow more events or runs, or fewer faults", ErrNothingAccepted)
 	default:
 		return err
 	}
 }
 
 // OfOwnCluster is for a search that has found nothing, and whose subject is the user's cluster rather than a state machine
-// or a fork of etcd/raft. stuck names the known bugs that left the cluster stuck in the runs that the search skipped. Such
-// a bug is no excuse there.
+// or a fork of etcd/raft. stuck names the known bugs that left the cluster stuck in the runs that the search skipped. The
+// user's cluster would get stuck too, so the search must not pass.
 func OfOwnCluster(c script.Condition, stuck []string) error {
 	if len(stuck) > 0 && c.AboutRecovery() {
 		return fmt.Errorf("a known bug in etcd/raft left your cluster stuck: %s", strings.Join(stuck, "; "))

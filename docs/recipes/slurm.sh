@@ -9,7 +9,8 @@
 #   0  Nothing was found.
 #   1  A run was found.
 #   2  There are no result files, or one is unreadable or from another search.
-#   3  Nothing was found so far, but a shard is missing or unfinished.
+#   3  Nothing was found, but a shard is missing or unfinished, or the search is undecided.
+#      The output of the merge says which.
 #
 # The array and a merge that depends on it were tried on Slurm 22.05, with one node. This script
 # itself has run only with a stand-in for sbatch.

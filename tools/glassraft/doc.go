@@ -13,7 +13,7 @@
 // It makes no decisions that belong to the engine or the page: each subcommand only calls other packages. A new subcommand
 // needs a row in the table of main.go and a file of its own. The two large ones, play and find, are packages below internal,
 // and internal/cli has what all of them share. Exit status 1 means that the work failed, 2 that the command line or an input
-// file could not be understood, and 130 that a signal ended the work early. find and given have their own statuses: see their help.
+// file could not be understood, and 130 that a signal ended the work early. find, given and grade have their own statuses: see their help.
 //
 // Read main.go, then a subcommand, such as build.go.
 package main

@@ -129,8 +129,7 @@ func (s *challengeSet) addScript(source, text string) error {
 
 // parse sets k.challenge. Old homework without a mark can be graded even if its setup fails today.
 func (k *knownChallenge) parse() (err error) {
-	candidates := []script.Meanings{script.MeaningsToday, script.Meanings18, script.Meanings17, script.Meanings16}
-	if k.challenge, err = challenge.ParseFor(k.text, candidates, nil, nil); err != nil {
+	if k.challenge, err = challenge.ParseFor(k.text, script.AllMeanings(), nil, nil); err != nil {
 		return err
 	}
 	k.versions = map[script.Meanings]*challenge.Challenge{k.challenge.Meanings(): k.challenge}
@@ -249,6 +248,9 @@ func (s *challengeSet) offer(submissions []submission) (list []table.Challenge) 
 		if s.hasRival(sub.parsed, submissions) {
 			why = say.Text("A different challenge has the same title.")
 		}
+		if mark := sub.parsed.mark; mark != script.MeaningsUnknown {
+			why = say.Sentences(why, say.Fill("It is marked “meanings {release}”.", mark.String()))
+		}
 		list = append(list, table.Challenge{
 			Title:  sub.parsed.title,
 			Source: clean(sub.source, sourceLengthMax),
@@ -273,7 +275,9 @@ func firstChallenges(submissions []submission) (list []submission) {
 			if len(list) >= offersMax || sub.isTopLevelFile != isTopLevel || !sub.isChallenge() {
 				continue
 			}
-			isSame := func(other submission) bool { return other.parsed.SameAs(sub.parsed.Definition) }
+			isSame := func(other submission) bool {
+				return other.parsed.SameAs(sub.parsed.Definition) && other.parsed.mark == sub.parsed.mark
+			}
 			if !slices.ContainsFunc(list, isSame) {
 				list = append(list, sub)
 			}

@@ -27,7 +27,7 @@ func meaningsSample(t *testing.T, name string) string {
 	return string(content)
 }
 
-var allMeanings = []script.Meanings{script.MeaningsUnknown, script.Meanings16, script.Meanings17, script.Meanings18, script.MeaningsToday}
+var allMeanings = append(script.AllMeanings(), script.MeaningsUnknown)
 
 // gradeAgainst grades results, and accepts the meanings of some releases.
 func gradeAgainst(t require.TestingT, challenge string, results []grade.File, accepted ...string) *table.Table {
@@ -209,6 +209,15 @@ func TestTheMarkOfAnyCopyOfAChallengeCounts(t *testing.T) {
 	in.Challenges = files("link", "#"+packed.At(1), "file", script.WithMark(nobodyCrashes, script.Meanings18))
 	_, err = grade.Grade(in)
 	require.ErrorContains(t, err, "file: it is marked “meanings 1.8”, but the same challenge from link is marked “meanings 1.7”")
+}
+
+func TestAStudentsMarkedCopyHidesNoOfferedChallenge(t *testing.T) {
+	t.Parallel()
+	got, err := grade.Grade(grade.Input{Results: files("a.txt", script.WithMark(nobodyCrashes, script.Meanings17), "mine.txt", nobodyCrashes)})
+	require.NoError(t, err)
+	require.Len(t, got.Offered, 2)
+	require.Contains(t, got.Offered[0].Why, "It is marked “meanings 1.7”.")
+	require.NotContains(t, got.Offered[1].Why, "marked")
 }
 
 func TestAResultIsNotCreditedIfItsReleaseCannotPlayTheSetup(t *testing.T) {

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/script"
+	"glassraft/core/verdict"
 )
 
 // searchTasks are the tasks that wasm/app/search sends, by name. onProgress receives the number of the last finished
@@ -61,6 +63,7 @@ func searchRuns(args string, h *history.History, onProgress func(run int)) (stri
 	}
 	s.Goals = []find.Goal{find.When(condition)}
 	result, err := s.Run(context.Background(), find.Result{})
+	undecided := result.Verdict(condition)
 	orPanic, panicsCount := find.OrPanic(condition)
 	switch gaps, stepGaps := result.Gaps(), result.StepGaps(); {
 	case err != nil:
@@ -69,8 +72,10 @@ func searchRuns(args string, h *history.History, onProgress func(run int)) (stri
 		return fmt.Sprint(result.Found[0].Seed, " ", result.Found[0].Events), nil
 	case panicsCount && result.Panicked.Seed != 0:
 		return fmt.Sprintf("panic %d %d %v", result.Panicked.Seed, result.Panicked.Events, orPanic), nil
-	case result.Verdict(condition) != nil:
-		return fmt.Sprint("undecided ", result.Runs, " ", result.Verdict(condition)), nil
+	case errors.Is(undecided, verdict.ErrNothingAccepted): // The error's advice is about flags that the page lacks.
+		return fmt.Sprint("undecided ", result.Runs, " ", say.Shown(say.Text("no request was accepted"))), nil
+	case undecided != nil:
+		return fmt.Sprint("undecided ", result.Runs, " ", undecided), nil
 	case len(gaps) > 0 && condition.AboutSafety(): // All runs of one search have the same kind of gap.
 		return fmt.Sprint("gap ", gaps[0].Runs, " ", say.Shown(gaps[0].Reason)), nil
 	case len(stepGaps) > 0 && condition.AboutSteps():

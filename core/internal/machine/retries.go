@@ -64,8 +64,14 @@ func (m *Checker) compareWithSkipper(machine fsm.StateMachine, got answer, skipp
 
 // compareSkipperRead reads a key on the reference and on the skipper.
 func (m *Checker) compareSkipperRead(key string) finding {
-	if m.skipper == nil {
+	if m.retries == 0 {
 		return finding{}
+	}
+	if m.skipper == nil { // The checker is a clone.
+		m.skipper = m.replayWithoutRetries(len(m.log))
+	}
+	if m.reference == nil {
+		m.reference = m.replay(len(m.log))
 	}
 	if got, want := readFrom(m.reference, key), readFrom(m.skipper, key); got != want {
 		return m.retryTookEffect("a machine then answers a read of %s with %v, but one that got no retry answers %v", key, got, want)

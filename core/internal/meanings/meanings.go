@@ -15,6 +15,14 @@ const (
 	Today                      // since 1.9
 )
 
+// All returns the meanings of all releases, newest first.
+func All() (list []Release) {
+	for r := Today; r > Unknown; r-- {
+		list = append(list, r)
+	}
+	return list
+}
+
 // UpTo reports whether r is the given release or an earlier one.
 func (r Release) UpTo(last Release) bool { return r <= last }
 

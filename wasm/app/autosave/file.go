@@ -60,7 +60,7 @@ func (r Record) file() browser.Download {
 	}
 	text := a.Text // Somebody else's result is saved as it is.
 	if c, err := challenge.ParseFor(a.Text, a.MadeWith().Candidates(), a.Moves, nil); err == nil && c.Result == nil {
-		text = a.MarkedText() // An own challenge without moves keeps its comments and its solution.
+		text = a.PortableText() // An own challenge without moves keeps its comments and its solution.
 		if len(a.Moves) > 0 || a.Name != "" {
 			text = c.ResultOf(a.Player, a.Moves)
 		}

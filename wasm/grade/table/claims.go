@@ -16,8 +16,8 @@ const NoOtherMeanings = "none"
 // Question asks whether the results should get points.
 func (c *Claims) Question() string {
 	fact := say.Count(c.Results,
-		"{n} result solves its challenge only in release {releases} of Glassraft, and claims to be from that release.",
-		"{n} results solve their challenge only in release {releases} of Glassraft, and claim to be from that release.",
+		"{n} result solves its challenge only in release {releases} of Glassraft, and may have been made with that release.",
+		"{n} results solve their challenge only in release {releases} of Glassraft, and may have been made with that release.",
 		say.Alternatives(c.Releases))
-	return say.Sentences(fact, say.Text("A student can forge that claim, so accept it only if your students may have used that release."))
+	return say.Sentences(fact, say.Text("However, a student can make any result look like that. Do you want to give the points?"))
 }

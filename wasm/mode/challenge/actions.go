@@ -2,6 +2,7 @@ package challenge
 
 import (
 	"glassraft/core/challenge"
+	"glassraft/core/script"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/picture/panels"
 )
@@ -134,7 +135,7 @@ func (m *Model) Actions() []action.Action {
 		{
 			ID: action.SaveFullChallenge, Label: "Save your full copy", Help: "Save the challenge with its solution and comments, to edit it later",
 			Enabled: m.HasPrivateText,
-			Do:      action.Simple(func() { m.saveFile("full", m.Mode().saved.MarkedText()) }),
+			Do:      action.Simple(func() { m.saveFile("full", script.WithMark(m.Source().Text, m.Source().Meanings)) }),
 		},
 		{
 			ID: action.TryChallenge, Label: "Try it yourself", Help: "Play the challenge of this result",

@@ -75,7 +75,7 @@ func (m *Model) OwnTexts() (texts []string) {
 	}
 	for _, a := range attempts {
 		if a != nil && a.Name == "" {
-			texts = append(texts, a.MarkedText())
+			texts = append(texts, a.PortableText())
 		}
 	}
 	return texts

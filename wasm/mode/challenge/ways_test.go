@@ -139,9 +139,9 @@ func TestATeacherWritesSolvesAndSharesAChallenge(t *testing.T) {
 	original, err := challenge.Parse(full)
 	require.NoError(t, err)
 	require.True(t, original.Definition().SameAs(student.Challenges.Attempt().Challenge.Definition()))
-	for id, want := range map[action.ID]string{action.SaveChallenge: script.WithMark(shared, script.MeaningsToday), action.SaveFullChallenge: full} {
+	for id, want := range map[action.ID]string{action.SaveChallenge: shared, action.SaveFullChallenge: full} {
 		pagetest.Act(t, x.Model, id, "")
-		require.Equal(t, want, string(x.Window.TakeRequests()[0].(browser.Download).Bytes))
+		require.Equal(t, script.WithMark(want, script.MeaningsToday), string(x.Window.TakeRequests()[0].(browser.Download).Bytes))
 	}
 
 	x.Close()

@@ -96,7 +96,7 @@ func (f *findCommand) checkSettingsApply(nodes int) error {
 	if err := f.world.Play(1, func(r *find.Run) bool { start = r.Cluster; return false }); err != nil {
 		return cli.UsageError("%s can't be replayed with -config %q: %v; put those options in a script instead", f.from, f.config, err)
 	}
-	// A number that agrees with the script keeps the runs from adding more.
+	// A flag that repeats the script's number does have an effect: it stops the runs from adding more.
 	const advice = "-%s %d has no effect with -from, because %s has %s; remove the flag, or change add-%[1]s in the script"
 	if has := len(start.Nodes()); isSet("nodes") && nodes != has {
 		return cli.UsageError(advice, "nodes", nodes, f.from, english.Count(has, "node"))
@@ -105,7 +105,8 @@ func (f *findCommand) checkSettingsApply(nodes int) error {
 		return cli.UsageError(advice, "clients", f.world.Clients, f.from, english.Count(has, "client"))
 	}
 	for setting := range strings.FieldsSeq(f.config) {
-		if len(start.Nodes()) > 0 && !slices.ContainsFunc(start.Nodes(), func(n *core.Node) bool { return !lacks(n.Options(), setting) }) {
+		reachesSomeNode := slices.ContainsFunc(start.Nodes(), func(n *core.Node) bool { return agrees(n.Options(), setting) })
+		if len(start.Nodes()) > 0 && !reachesSomeNode {
 			return cli.UsageError("-config %s has no effect, because a command in %s, such as with or restart, changes it on every node; "+
 				"remove the setting, or change that command", setting, f.from)
 		}
@@ -113,9 +114,9 @@ func (f *findCommand) checkSettingsApply(nodes int) error {
 	return nil
 }
 
-// lacks reports whether a setting is a node's option, and has another value in o.
-func lacks(o core.Options, setting string) bool {
+// agrees reports whether o has a setting's value, or the setting isn't a node's option.
+func agrees(o core.Options, setting string) bool {
 	name, value, _ := strings.Cut(setting, "=")
 	changed := o
-	return changed.SetOption(name, value) == nil && changed != o
+	return changed.SetOption(name, value) != nil || changed == o
 }

@@ -69,7 +69,7 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 	}
 	ending := describeVerdict(a, h)
 	if c.Result != nil && failure == nil {
-		if err := verdict.OfCopy(c.Definition(), builtInChallenges()); err != nil {
+		if err := verdict.OfResult(c, builtInChallenges()); err != nil {
 			ending = ""
 			failure = fmt.Errorf("%s: not verified: %w; to check it against yours, run: glassraft grade -challenge YOUR-FILE %[1]s", name, err)
 		}
@@ -89,10 +89,10 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 	return failure, err
 }
 
-func builtInChallenges() (list []*challenge.Definition) {
+func builtInChallenges() (list []*script.File) {
 	for _, c := range web.Challenges() {
 		if file, err := script.Parse(c.Text); err == nil {
-			list = append(list, challenge.DefinitionOf(file))
+			list = append(list, file)
 		}
 	}
 	return list

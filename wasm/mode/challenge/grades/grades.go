@@ -126,7 +126,7 @@ func (m *Model) findOwn() {
 		}
 		d := challenge.DefinitionOf(f)
 		own := table.Challenge{Title: d.Title, Code: d.Code(), Mark: f.MarkedMeanings().String(), Source: say.Text("this browser"), Script: text}
-		isSame := func(c table.Challenge) bool { return c.Code == own.Code }
+		isSame := func(c table.Challenge) bool { return c.CodeAndMark() == own.CodeAndMark() }
 		if slices.ContainsFunc(used, isSame) || slices.ContainsFunc(m.Own, isSame) {
 			continue
 		}
