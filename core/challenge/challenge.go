@@ -76,6 +76,10 @@ func build(f *script.File, watch func(*history.History) error) (*Challenge, erro
 	if !Is(f) {
 		return nil, ErrNoChallenge
 	}
+	// Such a mark would change what add-nodes takes from etcd's settings, and so the challenge's code.
+	if f.StartsFromEtcd && f.MarkedMeanings() != script.MeaningsUnknown && f.Meanings.UpTo(script.Meanings17) {
+		return nil, fmt.Errorf(`release %v didn't have "config etcd"; change the mark to meanings 1.8 or later`, f.Meanings)
+	}
 	c := &Challenge{file: f, definition: DefinitionOf(f)}
 	given := map[string]bool{}
 	for _, command := range f.Commands {

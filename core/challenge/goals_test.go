@@ -26,3 +26,12 @@ func TestAGoalThatCannotBeCheckedIsNotKept(t *testing.T) {
 		require.Equal(t, challenge.Solved, a.Verdict())
 	}
 }
+
+func TestAChallengeOnEtcdCannotHaveAMarkFromBeforeThatPreset(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\nconfig etcd\nchallenge Elect S1.\nadd-nodes 1 voters=(1) inflight=10\nreach S1 leads | leader = S1\nallow campaign 1\n"
+	_, err := challenge.Parse(script.WithMark(text, script.Meanings17))
+	require.ErrorContains(t, err, `release 1.7 didn't have "config etcd"`)
+	_, err = challenge.Parse(script.WithMark(text, script.Meanings18))
+	require.NoError(t, err)
+}

@@ -63,3 +63,18 @@ func TestAnAnswerShowsTheEffectOfARetryWithoutState(t *testing.T) {
 	w.Machine = func() fsm.StateMachine { return &store{KV: fsm.NewKV()} }
 	require.Empty(t, againErrors(t, w, overwritten))
 }
+
+// Repeating the retry's command as a new request would hide this effect.
+func TestStateShowsARetryThatUndoesAnotherWrite(t *testing.T) {
+	t.Parallel()
+	w := find.Usual()
+	w.Retries, w.State = true, func(m fsm.StateMachine) string {
+		value, _ := m.(interface{ Get(string) (string, bool) }).Get("x")
+		return fmt.Sprint(value, " at ", m.LastApplied())
+	}
+	overwritten := proposals("@a/1 set x 1", "@b/1 set x 2", "@a/1 set x 1")
+	w.Machine = func() fsm.StateMachine { return sessionless{fsm.NewKV()} }
+	require.Contains(t, againErrors(t, w, overwritten), takesEffectAgain)
+	w.Machine = func() fsm.StateMachine { return &store{KV: fsm.NewKV()} }
+	require.Empty(t, againErrors(t, w, overwritten))
+}

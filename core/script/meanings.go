@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/core"
 	"glassraft/core/internal/meanings"
 	"glassraft/core/script/internal/textfile"
 )
@@ -89,7 +88,7 @@ func (f *File) Result() *Moves {
 
 // parseMark parses a mark, given its line number and the text after its verb.
 func (p *fileParser) parseMark(line int, text string) error {
-	isFirst := len(p.file.Commands) == 0 && p.file.Config == core.BaseConfig() && p.file.markLine == 0
+	isFirst := len(p.file.Commands) == 0 && len(p.settings) == 0 && p.file.markLine == 0
 	if !isFirst || text == "" {
 		return errors.New(markVerb + ": this line must come directly below the first one, and name a release")
 	}

@@ -29,6 +29,15 @@ func TestALessonOrChallengeIsPlayedWithItsMark(t *testing.T) {
 	}
 }
 
+func TestAMarkedLessonCanBePlayedOnEtcd(t *testing.T) {
+	t.Parallel()
+	f, err := script.Parse("glassraft 1\nmeanings 1.8\nadd-nodes 1\nsay Hello.\n")
+	require.NoError(t, err)
+	f, err = f.OnEtcd()
+	require.NoError(t, err)
+	require.Equal(t, script.Meanings18, f.MarkedMeanings())
+}
+
 func TestWithMarkSetsTheMarkOfAFileAsPeopleSaveIt(t *testing.T) {
 	t.Parallel()
 	for _, text := range []string{

@@ -33,19 +33,33 @@ func (m *Checker) checkRetries() finding {
 	return m.compareWithSkipper(m.reference, answer{response: request.response}, m.skipper, *request)
 }
 
-// probe checks the retry at the end of the log at once, because no new request may follow it. It makes up such a request,
-// and gives it to two new machines.
+// probe checks the retry at the end of the log at once, because no new request may follow it. It makes up such requests,
+// and gives each to two new machines. The first is a read, which can't overwrite the retry's effect. A machine may not
+// know that command, so the second repeats the retry's own.
 func (m *Checker) probe() finding {
 	next := m.log[len(m.log)-1]
 	if m.State == nil || m.retries > probesMax || next.state == m.log[len(m.log)-2].state {
 		return finding{}
 	}
-	s, command := session.Cut(next.text)
+	s, retried := session.Cut(next.text)
 	s.Sequence = m.judge.highestSequence[s.Client] + 1
-	next.index, next.text = next.index+1, s.Request(command)
-	machine := m.replay(len(m.log))
-	return m.compareWithSkipper(machine, applyTo(machine, next), m.replayWithoutRetries(len(m.log)), next)
+	next.index++
+	for _, command := range []string{readCommand(probedKey), retried} {
+		next.text = s.Request(command)
+		machine := m.replay(len(m.log))
+		got := applyTo(machine, next)
+		if command != retried && (got.failure != "" || got.response.Status == fsm.StatusError) {
+			continue
+		}
+		if f := m.compareWithSkipper(machine, got, m.replayWithoutRetries(len(m.log)), next); f != (finding{}) {
+			return f
+		}
+	}
+	return finding{}
 }
+
+// probedKey can be any key, because a probe only has to advance the applied index.
+const probedKey = "x"
 
 // compareWithSkipper gives a skipper a new request that a machine has just answered, and compares the two.
 func (m *Checker) compareWithSkipper(machine fsm.StateMachine, got answer, skipper fsm.StateMachine, request appliedRequest) finding {

@@ -159,7 +159,7 @@ func TestAnIndentedCommentIsOnlyInTheFullCopy(t *testing.T) {
 	require.NotContains(t, x.Challenges.SharedText(), "private")
 	x.Window.TakeRequests()
 	pagetest.Act(t, x.Model, action.SaveFullChallenge, "")
-	require.Equal(t, full, string(x.Window.TakeRequests()[0].(browser.Download).Bytes))
+	require.Equal(t, script.WithMark(full, script.MeaningsToday), string(x.Window.TakeRequests()[0].(browser.Download).Bytes))
 }
 
 func TestBrowsingChallengesAndResultsCostsNoSavedRun(t *testing.T) {

@@ -90,7 +90,7 @@ func (f *findCommand) checkSettingsApply(nodes int) error {
 	case isSet("seed") && f.exhaustive.depth == 0:
 		return cli.UsageError("-config seed has no effect, because each run's number is its seed; remove it, and raise -runs to try more seeds")
 	case f.from == "":
-		return nil
+		return checkBreaksApply(f.world.Config.Options)
 	}
 	var start *core.Cluster
 	if err := f.world.Play(1, func(r *find.Run) bool { start = r.Cluster; return false }); err != nil {
@@ -111,7 +111,19 @@ func (f *findCommand) checkSettingsApply(nodes int) error {
 				"remove the setting, or change that command", setting, f.from)
 		}
 	}
-	return nil
+	var options []core.Options
+	for _, n := range start.Nodes() {
+		options = append(options, n.Options())
+	}
+	return checkBreaksApply(options...)
+}
+
+// checkBreaksApply returns an error if every node has a break or without that another option cancels.
+func checkBreaksApply(nodes ...core.Options) error {
+	if len(nodes) == 0 || slices.ContainsFunc(nodes, func(o core.Options) bool { return o.IdleBreak() == "" }) {
+		return nil
+	}
+	return cli.UsageError("%s; remove one of the two", nodes[0].IdleBreak())
 }
 
 // agrees reports whether o has a setting's value, or the setting isn't a node's option.

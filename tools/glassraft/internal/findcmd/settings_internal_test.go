@@ -20,14 +20,16 @@ func TestASettingWithoutEffectIsRefused(t *testing.T) {
 		args    []string
 		refusal string
 	}{
-		"other nodes":           {[]string{"-from", from, "-nodes", "5"}, "has 3 nodes; remove the flag, or change add-nodes"},
-		"the script's nodes":    {[]string{"-from", from, "-nodes", "3"}, ""},
-		"other clients":         {[]string{"-from", from, "-clients", "2"}, "has 0 clients; remove the flag, or change add-clients"},
-		"the script's clients":  {[]string{"-from", written(t, threeNodes+"add-clients 2\n"), "-clients", "2"}, ""},
-		"a seed with a script":  {[]string{"-from", from, "-config", "seed=7"}, "set the seed in the config line"},
-		"a seed without one":    {[]string{"-config", "seed=7"}, "each run's number is its seed"},
-		"an option that is off": {[]string{"-from", written(t, threeNodes+"with prevote=false\n"), "-config", "prevote=true"}, "changes it on every node"},
-		"off on only one node":  {[]string{"-from", written(t, threeNodes+"crash 1\nrestart 1 prevote=false\n"), "-config", "prevote=true"}, ""},
+		"other nodes":            {[]string{"-from", from, "-nodes", "5"}, "has 3 nodes; remove the flag, or change add-nodes"},
+		"the script's nodes":     {[]string{"-from", from, "-nodes", "3"}, ""},
+		"other clients":          {[]string{"-from", from, "-clients", "2"}, "has 0 clients; remove the flag, or change add-clients"},
+		"the script's clients":   {[]string{"-from", written(t, threeNodes+"add-clients 2\n"), "-clients", "2"}, ""},
+		"a seed with a script":   {[]string{"-from", from, "-config", "seed=7"}, "set the seed in the config line"},
+		"a rule without effect":  {[]string{"-config", "read-only=lease-based checkquorum=true without=read-majority"}, "changes nothing"},
+		"the same with a script": {[]string{"-from", written(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3) without=vote-log-check,last-term-first\n")}, "changes nothing"},
+		"a seed without one":     {[]string{"-config", "seed=7"}, "each run's number is its seed"},
+		"an option that is off":  {[]string{"-from", written(t, threeNodes+"with prevote=false\n"), "-config", "prevote=true"}, "changes it on every node"},
+		"off on only one node":   {[]string{"-from", written(t, threeNodes+"crash 1\nrestart 1 prevote=false\n"), "-config", "prevote=true"}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -51,6 +53,14 @@ func TestConfigOverridesTheCommandsOfAScript(t *testing.T) {
 	onEtcd := written(t, "glassraft 1\nconfig etcd\nadd-nodes 3 voters=(1,2,3)\n")
 	status, _, errs := found(t, append(calm, "-from", onEtcd, "-config", "election-tick=3000", "up = 3")...)
 	require.Equal(t, cli.StatusFailed, status, errs)
+}
+
+// In release 1.8, this script's shut-down made no handover.
+func TestASearchOfRelease18ContinuesFromItsScriptAsItWasPlayed(t *testing.T) {
+	t.Parallel()
+	const name = "testdata/release18/shut-down"
+	_, errs := resumed(t, name+".ndjson", []string{"-from", name + ".txt", "-runs", "4", "term > 2"})
+	require.Contains(t, errs, "term > 2: in run")
 }
 
 // Release 1.8 saved these searches, in which it ignored some flags, or applied them only to the config line.

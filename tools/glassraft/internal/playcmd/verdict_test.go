@@ -262,6 +262,7 @@ func TestEveryEntryPointGivesTheSameVerdict(t *testing.T) {
 		"a right try":                       {commands: "stabilize", challenge: tryWith("not S2.up\n    crash 2")},
 		"a try with a false condition":      {commands: "stabilize", challenge: tryWith("S2.up\n    crash 2"), failure: `case.txt:12: option "Two": expectation does not hold`},
 		"a try with a command that fails":   {commands: "stabilize", challenge: tryWith("S2.up\n    crash 9"), failure: `option "Two": crash 9`},
+		"one in an option's command":        {commands: "stabilize", challenge: tryWith("not S2.up\n    crash 2\n    run until term >= 0"), failure: "can never fail"},
 		"a constant comparison in a try":    {commands: "stabilize", challenge: tryWith("term >= 0\n    crash 2"), failure: "can never fail"},
 		"a right task":                      {commands: "stabilize", challenge: task + "solution\n  crash 2\nshortcut\n  crash 3\n"},
 		"a task with a wrong solution":      {commands: "stabilize", challenge: task + "solution\n  crash 3\n", failure: `the solution misses the goal "S2 is down"`},
