@@ -172,21 +172,28 @@ func (s scale) start(index uint64) float64 {
 	return end - s.pitch
 }
 
-// snapshotEnds checks where a node's snapshot and its compacted entries end.
+// snapshotEnds checks that a node's snapshot and its compacted entries are drawn, and where they end.
 func (j *judge) snapshotEnds(o node, s scale) {
-	row, snapshot := fmt.Sprint("log.", o.ID()), o.snapshot.GetMetadata().GetIndex()
+	row, snapshot := fmt.Sprintf("log.%d", o.ID()), o.snapshot.GetMetadata().GetIndex()
 	first, _ := o.Disk().FirstIndex()
 	compacted := min(first-1, snapshot)
-	for key, index := range map[string]uint64{
-		row + ".lid.box": snapshot,
-		fmt.Sprintf("%s.snapshot.%d.box", row, compacted): compacted,
-		row + ".snapshot.unsaved.box":                     o.pending,
-		row + ".saved-snapshot.box":                       compacted,
-		row + ".saved-snapshot.lid":                       snapshot,
+	isSaved := !j.isStorage && o.pending == 0
+	for _, box := range []struct {
+		key      string
+		end      uint64
+		isNeeded bool
+	}{
+		{row + ".lid.box", snapshot, isSaved && snapshot > compacted},
+		{fmt.Sprintf("%s.snapshot.%d.box", row, compacted), compacted, isSaved && compacted > 0},
+		{row + ".snapshot.unsaved.box", o.pending, o.pending > 0},
+		{row + ".saved-snapshot.box", compacted, j.isStorage && snapshot > 0},
+		{row + ".saved-snapshot.lid", snapshot, j.isStorage && snapshot > compacted},
 	} {
-		if _, has := j.drawn[key]; has {
-			_, right := j.edges(key)
-			j.check("end of a snapshot", key, s.endsAt(index, right))
+		_, has := j.drawn[box.key]
+		j.check("no snapshot is missing", box.key, has || !box.isNeeded)
+		if has {
+			_, right := j.edges(box.key)
+			j.check("end of a snapshot", box.key, s.endsAt(box.end, right))
 		}
 	}
 }

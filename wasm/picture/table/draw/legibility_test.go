@@ -124,7 +124,7 @@ func TestEveryStepIsAsLegibleAsIn18(t *testing.T) {
 			lacked, lacks, count := 0, 0, map[bool]int{true: 1}
 			for i, is := range steps {
 				was := lessons[name][min(i, len(lessons[name])-1)] // A lesson may have gained steps.
-				if !hasLoad && is.text > 0 && (is.text < was.text || is.term > 0 && is.term < was.term) {
+				if !hasLoad && (is.text < was.text || is.term < was.term) {
 					t.Errorf("step %d has %+v, and had %+v", i+1, is, was)
 				}
 				lacked, lacks = lacked+count[was.lacksTerm], lacks+count[is.lacksTerm]
