@@ -17,6 +17,16 @@ import (
 // fewPieces is the number of pieces in a stretch that are always drawn, however few entries they have.
 const fewPieces = 12
 
+// tickPitchMin is the width that an entry needs for its ticks to be told apart.
+const tickPitchMin = 3.5
+
+// resemblesEntry reports whether a column is a stretch that could be mistaken for one entry: it is no wider than a tile,
+// and its entries are too narrow for ticks that can be counted.
+func resemblesEntry(column table.Placed) bool {
+	const widthMax = 64
+	return column.Form == table.Ribbon && column.Pitch() < tickPitchMin && column.Right-column.Left <= widthMax
+}
+
 // piece is a range of entries in the ribbon that look alike.
 type piece struct {
 	table.Column
@@ -25,6 +35,10 @@ type piece struct {
 	committedOnDisk   bool // set only if disks are shown
 	hidden            bool
 }
+
+// committedUpTo returns the last index that the row shows as committed. As in a tile, an applied entry counts even if the
+// commit index is behind it.
+func (r *row) committedUpTo() core.Index { return max(r.node.Commit, r.node.Applied) }
 
 // piecesIn divides the row's entries in a stretch of the ribbon into pieces. After the first few, a piece that is too narrow
 // to see is extended over the entries after it, so the width limits the number of pieces.
@@ -36,7 +50,7 @@ func (r *row) piecesIn(c *canvas, column table.Placed) (pieces []piece) {
 		e, _ := n.Log.At(index)
 		return piece{
 			term:            e.ID.Term,
-			committed:       index <= max(n.Commit, n.Applied),
+			committed:       index <= r.committedUpTo(),
 			onDisk:          e.OnDisk,
 			committedOnDisk: c.DiskWidth > 0 && index <= n.Saved.Commit,
 			hidden:          index <= r.hiddenUpTo,
@@ -138,20 +152,22 @@ func (c *canvas) drawDigit(parent, key string, box stage.Box, e ui.Entry) {
 
 // drawScale names a piece's term if there is room for the word, because a bare number would look like one entry or like
 // a count. It also draws the ticks between the entries, if they can be told apart. They leave the words free.
+// A stretch that resembles an entry always gets ticks, as many as fit.
 func (c *canvas) drawScale(key string, box stage.Box, column table.Placed, p piece) {
-	const tickPitchMin = 3.5
+	const densePitchMin = 2.5
 	words, middle, half := ui.TermText(p.term), box.Centre(), 0.0
 	if width := c.textWidth(words); c.Lines > 0 && width+4 <= box.Right-box.Left {
 		half = width/2 + 1
 		c.Text(key, key+".label", "svg:text", words, "transform", ui.MoveTo(baseline(middle.X, middle.Y, smallSize)),
 			"font-size", ui.Coord(smallSize), "class", "term")
 	}
-	if column.Pitch() < tickPitchMin || !p.IsRange() {
+	if column.Pitch() < tickPitchMin && !resemblesEntry(column) || !p.IsRange() {
 		return
 	}
 	var path strings.Builder
 	stub := max((box.Bottom-box.Top)/2-8, 1)
-	for index := p.First; index < p.Last; index++ {
+	stride := core.Index(math.Ceil(densePitchMin / column.Pitch()))
+	for index := p.First + stride - 1; index < p.Last; index += stride {
 		x := column.Left + column.Pitch()*float64(index+1-column.First)
 		path.WriteString("M" + ui.Coord(x) + " " + ui.Coord(box.Top))
 		if math.Abs(x-middle.X) < half {
@@ -171,7 +187,7 @@ func (r *row) drawMerged(c *canvas, e *cell) {
 			part, key := e.column.Part(table.Column{First: index, Last: index}), r.key+"."+indexText(index)
 			c.Add(r.key, key, "svg:g", "class", "entry merged", "aria-hidden", "true", "transform", ui.MoveTo(stage.Pixel{X: part.Left}))
 			part.Left, part.Right = 0, part.Right-part.Left
-			shown := ui.Entry{Term: entry.ID.Term, Class: ui.When(index <= r.node.Commit, "committed")}
+			shown := ui.Entry{Term: entry.ID.Term, Class: ui.When(index <= r.committedUpTo(), "committed")}
 			c.drawPiece(key, boxKey(key, entry), c.entryBox(part, !r.node.Up), shown)
 		}
 	}
@@ -184,7 +200,7 @@ func (r *row) describeRibbon(e *cell, held table.Column) say.Text {
 	if first != last {
 		terms = say.Fill("terms {first} to {last}", first, last)
 	}
-	commit, applied, state := min(r.node.Commit, held.Last), min(r.node.Applied, held.Last), say.Text("uncommitted")
+	commit, applied, state := min(r.committedUpTo(), held.Last), min(r.node.Applied, held.Last), say.Text("uncommitted")
 	switch {
 	case applied == held.Last:
 		state = say.Text("applied")
