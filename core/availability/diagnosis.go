@@ -200,8 +200,10 @@ func (l *leadership) blameVoters(c *core.Cluster, r ledger.Reach) {
 			term = max(term, c.Nodes()[id-1].State().Term)
 		}
 		l.blameChallenger(c, term)
-	case wouldSuffice(r.Unreached | r.Unheard):
+	case wouldSuffice(r.Unreached|r.Unheard) && r.Voters.WithoutMajority(connectedTo(c, l.leader)) != 0:
 		l.loss.Kind = CutOff
+	case wouldSuffice(r.Unreached | r.Unheard): // The cut alone would have left it a majority.
+		l.loss.Kind = NoMajority
 	case wouldSuffice(r.Hanging & nodeset.Of(l.leader)):
 		l.loss.Kind = LeaderDiskHung
 	case wouldSuffice(r.Hanging):
@@ -209,6 +211,16 @@ func (l *leadership) blameVoters(c *core.Cluster, r ledger.Reach) {
 	default:
 		l.loss.Kind = NoMajority
 	}
+}
+
+// connectedTo returns the nodes whose links with a node work in both directions, whether or not they are running.
+func connectedTo(c *core.Cluster, id core.NodeID) (nodes nodeset.Set) {
+	for _, n := range c.Nodes() {
+		if !ledger.IsBlocked(c, id, n.ID()) && !ledger.IsBlocked(c, n.ID(), id) {
+			nodes = nodes.With(n.ID())
+		}
+	}
+	return nodes
 }
 
 // blameChallenger diagnoses a leader that a later term has deposed.

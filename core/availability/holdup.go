@@ -138,7 +138,7 @@ func (v *evidence) withLeader(c *core.Cluster, l *leadership, usual holdUp) hold
 		return isCommitting && l.needs(nodes) || !isStranded && areAllThere
 	}
 	switch {
-	case leader.DiskHangs():
+	case leader.DiskHangs() && v.asked.Has(l.leader) && serving.Without(l.leader) == 0: // Its followers can still commit and answer.
 		return holdUp{Cause: Cause{Kind: LeaderDiskHung, Leader: l.leader}}
 	case v.asked != 0 && serving == 0:
 		v.stranded = holdUp{Cause: Cause{Kind: ClientsElsewhere, Leader: l.leader, Nodes: v.asked}}

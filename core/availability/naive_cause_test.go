@@ -1,6 +1,7 @@
 package availability_test
 
 import (
+	"cmp"
 	"slices"
 	"testing"
 
@@ -8,7 +9,10 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/availability"
+	"glassraft/core/history"
+	"glassraft/core/internal/ledger"
 	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/past"
 	"glassraft/core/schedule"
 )
 
@@ -25,10 +29,14 @@ type state struct {
 	isCut        bool
 	hasQuorum    bool // some node reaches a majority
 	isAction     bool
+
+	writing       nodeset.Set // the slowed nodes that have a write pending
+	waitsForDisks bool        // the working leader has entries to commit, and no majority without slow disks that are writing
 }
 
 func (before state) after(c *core.Cluster, e core.Event) state {
 	s := state{leader: before.leader, term: before.term, slowed: before.slowed, isLossy: before.isLossy, isAction: !schedule.IsRoutine(e)}
+	var slow nodeset.Set
 	for _, n := range c.Nodes() {
 		if to, handsOver := n.Transferee(); n.ID() == before.leader && handsOver {
 			s.successor = to
@@ -43,7 +51,10 @@ func (before state) after(c *core.Cluster, e core.Event) state {
 			s.paused = s.paused.With(n.ID())
 		}
 		if n.DiskSpeed() < 1000 {
-			s.slowed = s.slowed.With(n.ID())
+			s.slowed, slow = s.slowed.With(n.ID()), slow.With(n.ID())
+		}
+		if writes, _ := n.Pending(); len(writes) > 0 && s.slowed.Has(n.ID()) {
+			s.writing = s.writing.With(n.ID())
 		}
 		s.hasQuorum = s.hasQuorum || n.Up() && availability.ReachesMajority(c, n)
 		for _, peer := range c.Nodes() {
@@ -57,6 +68,8 @@ func (before state) after(c *core.Cluster, e core.Event) state {
 	}
 	if n := c.Leader(works); n != nil {
 		s.leader, s.term = n.ID(), n.State().Term
+		r := ledger.ReachOf(c, n, true)
+		s.waitsForDisks = past.LastID(n).Index > n.State().Commit && r.Voters.WithoutMajority(r.Able&^(slow&s.writing)) != 0
 	}
 	return s
 }
@@ -92,35 +105,68 @@ func (w *witness) checkCause(t *testing.T, p period, o availability.Outage) {
 	}
 }
 
-// checkCoverage checks that an outage's cause accounts for at least as much time as the longest stretch that surely has a
-// single cause, because no leader worked or handed over, and nobody interfered. A lost leader can account for the time until
-// the next one is lost, slow disks for any time, a missing quorum for the time without one, and another cause for the time with a leader.
-func (w *witness) checkCoverage(t *testing.T, p period, o availability.Outage) {
-	var covered, stretch, longest core.Time
+// coverage returns the most time that an outage's cause can account for, and the longest stretch that surely has a single cause.
+// In such a stretch nobody interfered, and either no leader worked or handed over, or the leader waited for slow disks.
+//
+// A lost leader can account for the time until the next one is lost, except while that one waits for slow disks. Slow disks can
+// account for the time in which they write, a missing quorum for the time without one, and another cause for the time with a leader.
+func (w *witness) coverage(p period, o availability.Outage) (covered, longest core.Time) {
+	var leaderless, slow core.Time // the current stretches
 	moments, isOver := w.momentsOf(p), false
 	for i, next := range moments[1:] {
-		m := moments[i]
-		hasBegun := p.first+i >= o.CauseEvent
-		isCovered := hasBegun && !isOver
-		if o.CauseEvent == 0 {
-			isCovered = m.hasLeader || o.Cause.Kind == availability.DisksSlow
-		}
-		if o.Cause.Kind == availability.NoQuorum {
+		m, hasBegun := moments[i], p.first+i >= o.CauseEvent
+		var isCovered bool
+		switch {
+		case o.Cause.Kind == availability.DisksSlow:
+			isCovered = m.state.writing&o.Cause.Nodes != 0
+		case o.Cause.Kind == availability.NoQuorum:
 			isCovered = !m.state.hasQuorum
+		case o.CauseEvent == 0:
+			isCovered = m.hasLeader
+		default:
+			isCovered = hasBegun && !isOver && !m.state.waitsForDisks
 		}
 		if isCovered {
 			covered += next.now - m.now
 		}
 		isOver = isOver || hasBegun && m.hasLeader && !next.hasLeader
 		if m.hasLeader || m.state.isAction || m.state.successor != 0 {
-			stretch = 0
+			leaderless = 0
+		}
+		if !m.state.waitsForDisks || m.state.isAction {
+			slow = 0
 		}
 		if !m.hasLeader {
-			stretch += next.now - m.now
+			leaderless += next.now - m.now
 		}
-		longest = max(longest, stretch)
+		if m.state.waitsForDisks {
+			slow += next.now - m.now
+		}
+		longest = max(longest, leaderless, slow)
 	}
-	require.GreaterOrEqual(t, covered, longest, "%+v", o)
+	return covered, longest
+}
+
+func TestAQuickHandoverDoesNotCoverAWaitForASlowDisk(t *testing.T) {
+	t.Parallel()
+	played := play(t, ledByS1("etcd seed=1", "1,2,3", "5")+"disk 3 1%\nrun for 2s\nshut-down 1\nrun for 4s\n")
+	h, err := history.New(played.Config(), newChecker)
+	require.NoError(t, err)
+	w := newWitness()
+	for _, id := range played.Line() {
+		effects, err := h.Do(played.Event(id))
+		require.NoError(t, err)
+		w.observe(h.Cluster(), played.Event(id), effects)
+	}
+	periods := w.outages(h.Cluster().Clients()[0].Options().Timeout)
+	p := slices.MaxFunc(periods, func(a, b period) int { return cmp.Compare(a.Length(), b.Length()) })
+	o := outagesOf(recordOf(h), h.Cluster().Now())[slices.Index(periods, p)]
+	covered, longest := w.coverage(p, o)
+	require.GreaterOrEqual(t, covered, longest)
+
+	o.Cause, o.CauseEvent = availability.Cause{Kind: availability.HandedOver}, recordOf(h).Handover().Event
+	covered, longest = w.coverage(p, o)
+	require.Less(t, covered, longest, "%+v", p)
 }
 
 func (w *witness) momentsOf(p period) []moment {

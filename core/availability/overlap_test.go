@@ -67,6 +67,20 @@ func TestTheCauseIsWhatHeldTheClientsUpForLongest(t *testing.T) {
 			ledByS1("etcd seed=1", "1,2,3", "1 attempts=1 reads=0%") + "shut-down 1\nrestart 1\nrun for 20ms\ncrash 3\nrun for 500ms\nrestart 3\nrun for 20ms\ncrash 1\nrun for 600ms",
 			`^the clients had sent their writes to S\d, which couldn’t answer$`,
 		},
+		"a cut leaves a majority, but one of those nodes is frozen": {
+			five + "partition 4,5\nrun for 200ms\npause 2\nrun for 2s", `^S1 had no majority$`,
+		},
+		"a cut leaves a majority, but one of those disks hangs": {
+			ledByS1("seed=1 async-storage-writes=true", "1,2,3", busy) + "disk 2 hang\nrun for 200ms\npartition 3\nrun for 2s", `^S1 had no majority$`,
+		},
+		"the only client is at a leader whose disk hangs": {
+			ledByS1("seed=1 async-storage-writes=true", "1,2,3", "1 attempts=1 reads=0%") + "campaign 3\nrun for 1s\ndisk 3 hang\nrun for 2s", `^S3’s disk hung$`,
+		},
+		"a leader whose disk hangs commits through slow followers": {
+			ledByS1("seed=1 async-storage-writes=true write-min-us=8000 write-max-us=9000", "1,2,3", busy) +
+				"disk 1 hang\nrun for 1s\ndisk 2 1%\ndisk 3 1%\nrun for 2s",
+			`^the disks of S2 and S3 were slow`,
+		},
 		"the links are slow": {
 			ledByS1("etcd seed=1", "1,2,3", busy) + "link latency-min-us=400000 latency-max-us=400000\nrun for 3s",
 			`^messages between S1 and its followers were slow$`,
@@ -74,7 +88,8 @@ func TestTheCauseIsWhatHeldTheClientsUpForLongest(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			require.Regexp(t, row.want, longestOf(t, row.script).Cause.Text())
+			o := longestOf(t, row.script)
+			require.Regexp(t, row.want, o.Cause.Text(), "%+v", o)
 		})
 	}
 }

@@ -154,6 +154,7 @@ func TestTheRecordAgreesWithANaiveCalculation(t *testing.T) {
 				require.GreaterOrEqual(t, o.Length(), core.Millisecond)
 				require.NotZero(t, o.Cause.Leader)
 				require.False(t, o.Cause.Kind == availability.Unknown && o.Leaderless > 0 && o.Length() <= clientTimeout, "%+v", o)
+				require.False(t, o.Cause.Kind == availability.Unknown && 2*o.Leaderless > o.Length(), "%+v", o)
 				kinds[o.Cause.Kind]++
 				o.Event, o.Cause, o.CauseEvent, o.IsStuck = 0, availability.Cause{}, 0, false
 				periods = append(periods, o)
@@ -169,7 +170,8 @@ func TestTheRecordAgreesWithANaiveCalculation(t *testing.T) {
 			require.Equal(t, want, periods)
 			for i, p := range naive {
 				w.checkCause(t, p, got.Outages[i])
-				w.checkCoverage(t, p, got.Outages[i])
+				covered, longest := w.coverage(p, got.Outages[i])
+				require.GreaterOrEqual(t, covered, longest, "%+v", got.Outages[i])
 			}
 			require.Equal(t, w.lost(), got.Total.Lost)
 			require.False(t, h.Cluster().IsSound() && got.Total.Lost > 0)
