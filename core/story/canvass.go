@@ -19,6 +19,7 @@ type canvass struct {
 	requests [core.NodesMax + 1]uint32 // by voter: the MsgID.Seq of the request, or 0
 	reached  nodeset.Set               // the voters that got a request
 	voted    nodeset.Set               // the voters that have sent a granted vote
+	counted  nodeset.Set               // those whose votes have reached the candidate
 	setbacks setbacks
 }
 
@@ -112,6 +113,25 @@ func (n *Narrator) onVoteSent(m *core.Message) {
 	if c := &n.elections.nodes[m.To()]; c.isAbout(m) {
 		c.canvass.voted = c.canvass.voted.With(m.From())
 	}
+}
+
+// followVote records whether a candidate has counted the vote of a node, one of whose messages has just been delivered.
+func (n *Narrator) followVote(voter core.NodeID) {
+	for _, node := range n.cluster.Nodes() {
+		c := &n.elections.nodes[node.ID()]
+		if v := &c.canvass; c.role == core.Candidate && (v.voted &^ v.counted).Has(voter) && maps.Collect(node.Votes())[voter] {
+			v.counted = v.counted.With(voter)
+		}
+	}
+}
+
+// winningVotes returns the voters whose votes have reached a node that wins in the current event. raft has forgotten them by now.
+func (n *Narrator) winningVotes(winner core.NodeID) nodeset.Set {
+	v := &n.elections.nodes[winner].canvass
+	if d, delivered := n.event.(core.Deliver); delivered && v.voted.Has(d.Msg.From) {
+		return v.counted.With(d.Msg.From)
+	}
+	return v.counted
 }
 
 func (n *Narrator) onVoteMessageLost(fx core.MessageLost) {

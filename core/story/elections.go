@@ -140,7 +140,7 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 		case node.ID() == id:
 		case node.IsLeader() && state.Term <= c.term:
 			others = others.With(node.ID())
-		case state.Term == c.term && state.Vote == id:
+		case state.Term == c.term && state.Vote == id && n.winningVotes(id).Has(node.ID()):
 			voters = voters.With(node.ID())
 		}
 	}

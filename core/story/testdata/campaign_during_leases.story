@@ -6,4 +6,4 @@
     321 ms  S2 won term 2            S3 voted for it
 329–572 ms  S1 lost 2 elections      S2 and S3 ignored the request during a lease (CheckQuorum)
     344 ms  S2 stepped down          it heard of term 3 from S1
-    579 ms  S2 won term 4            S1 and S3 voted for it
+    579 ms  S2 won term 4            S3 voted for it

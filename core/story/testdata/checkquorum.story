@@ -11,7 +11,7 @@
      1486 ms  S2 stepped down                     it heard of term 6 from S1
      1635 ms  S1 lost term 6                      S2 and S3 ignored the request during a lease (CheckQuorum)
      1658 ms  S1 lost term 7                      its log was not up to date
-     1838 ms  S2 won term 8                       S1 and S3 voted for it
+     1838 ms  S2 won term 8                       S1 voted for it
      1986 ms  S1 crashed
      1986 ms  S1 restarted                        with “prevote=true”
      2004 ms  The link from S2 to S1 was cut      the other direction isn’t cut

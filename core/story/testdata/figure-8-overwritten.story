@@ -11,7 +11,7 @@
      0 ms  The network was healed
      0 ms  S1 was told to campaign
      0 ms  S5 stepped down                  it heard of term 4 from S1
-     0 ms  S1 won term 4                    S2, S3 and S4 voted for it
+     0 ms  S1 won term 4                    S2 and S3 voted for it
      0 ms  The network was cut              S1 S2 S3 | S4 S5
      0 ms  S1 crashed                       it was the leader of term 4
      0 ms  x = 5 is in doubt                S1 went down before it answered

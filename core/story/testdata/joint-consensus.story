@@ -15,7 +15,7 @@
      0 ms  The network was healed
      0 ms  S1 was told to campaign
      0 ms  S2 and S5 stepped down                        each heard of term 3 from S1
-     0 ms  S1 won term 3                                 S2, S3, S4 and S5 voted for it
+     0 ms  S1 won term 3                                 S2 and S3 voted for it
      0 ms  S1 was asked to remove S4 and S5
      0 ms  5 messages were dropped                       to S3, S4 and S5
      0 ms  A joint configuration began                   it needs a majority of the old voters (S1 S2 S3 S4 S5) and a majority of the new voters (S1 S2 S3)

@@ -9,4 +9,4 @@
 3151–3166 ms  S4 and S5 lost 2 elections       requests to S1, S2 and S3 were lost
      3162 ms  S1 stepped down                  it heard of term 16 from S5
      3182 ms  S5 lost term 16                  its log was not up to date
-     3370 ms  S1 won term 17                   S2, S3, S4 and S5 voted for it
+     3370 ms  S1 won term 17                   S2 and S4 voted for it

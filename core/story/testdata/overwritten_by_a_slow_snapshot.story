@@ -12,4 +12,4 @@
      3 ms  S1 installed a snapshot  it now has the state as of index 2, without the entries
      3 ms  x = 1 was overwritten    another leader’s snapshot replaced it; nobody was told “ok”
      3 ms  S2 stepped down          it heard of term 3 from S3
-     3 ms  S3 won term 3            S1 and S2 voted for it
+     3 ms  S3 won term 3            S1 voted for it

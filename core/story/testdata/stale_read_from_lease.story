@@ -2,7 +2,7 @@
     24 ms  S1 won term 1                       the first leader
    100 ms  S1 crashed                          it was the leader of term 1
    100 ms  S1 restarted                        with “election-tick=1000 election-tick-top=1999”
-   317 ms  S2 won term 2                       S1 and S3 voted for it
+   317 ms  S2 won term 2                       S1 voted for it
    517 ms  S2 was asked to make S1 the leader
    544 ms  S2 stepped down                     it heard of term 3 from S1
    561 ms  S1 won term 3                       S2 handed over to it

@@ -12,7 +12,7 @@
 1427–1535 ms  S1 and S4 lost term 7               S3 won it
      1767 ms  S3 stepped down                     it heard of term 8 from S4
      1783 ms  S4 lost term 8                      its log was not up to date
-     1949 ms  S2 won term 9                       S1 and S3 voted for it
+     1949 ms  S2 won term 9                       S1 voted for it
      1999 ms  S4 lost term 9                      S2 won it
      2228 ms  S2 stepped down                     it heard of term 10 from S4
      2240 ms  S4 lost term 10                     its log was not up to date
@@ -27,6 +27,6 @@
      4739 ms  x = 1 is done                       S1 forwarded it to S3; 3 of 3 voters have the entry
      6686 ms  S1, S2 and S3 crashed
      6686 ms  S1, S2 and S3 restarted             with “checkquorum=true”
-     6888 ms  S1 won term 20                      S2 and S3 voted for it
+     6888 ms  S1 won term 20                      S3 voted for it
      6888 ms  S4 restarted
 7308–9841 ms  S4 lost 12 elections                S1, S2 and S3 ignored the request during a lease (CheckQuorum)
