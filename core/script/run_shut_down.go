@@ -40,17 +40,18 @@ func (a ShutDown) commands(c *core.Cluster, needsMatch bool) ([]Action, error) {
 	return []Action{Do{Event: core.TransferLeader{Node: a.Node, To: successor}}, RunUntil{Condition: isOver}, stop}, err
 }
 
-// successorOf returns the reachable voter with the longest log, or 0 if the node can't hand over.
+// successorOf returns the reachable voter that has acknowledged the most entries, or the first if none has acknowledged any
+// yet. It returns 0 if the node can't hand over.
 func successorOf(c *core.Cluster, leader *core.Node, needsMatch bool) (successor core.NodeID) {
 	if c.Leader(nil) != leader || !availability.HasWorkingLeader(c) {
 		return 0
 	}
-	reachable, longest := majority.Of(c, leader).Able, uint64(0)
+	reachable, most := majority.Of(c, leader).Able, uint64(0)
 	for peer, progress := range leader.Progress() {
 		isEligible := peer != leader.ID() && !progress.IsLearner && reachable.Has(peer)
-		isBest := progress.Match > longest || successor == 0 && !needsMatch
+		isBest := progress.Match > most || successor == 0 && !needsMatch
 		if isEligible && isBest {
-			successor, longest = peer, progress.Match
+			successor, most = peer, progress.Match
 		}
 	}
 	return successor
