@@ -206,7 +206,7 @@ func (l *leadership) blameVoters(c *core.Cluster, r ledger.Reach) {
 		l.loss.Kind = NoMajority
 	case wouldSuffice(r.Hanging & nodeset.Of(l.leader)):
 		l.loss.Kind = LeaderDiskHung
-	case wouldSuffice(r.Hanging):
+	case wouldSuffice(r.Hanging) && r.Voters.WithoutMajority(r.Voters.All()&^r.Hanging) != 0: // The disks alone take it away.
 		l.loss.Kind = DisksHung
 	default:
 		l.loss.Kind = NoMajority
