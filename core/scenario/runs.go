@@ -56,7 +56,9 @@ func (w *Writer) writeRun(end int) bool {
 	if w.timeTo(to) >= script.WithinUsual {
 		within = fmt.Sprintf(" within %ds", w.timeTo(to)/second+1)
 	}
-	beforeLast, afterLast := view.Capture(w.lookAhead(to-1)), view.Capture(after)
+	beforeLast := view.CaptureAfter(w.frame, w.lookAhead(to-1))
+	afterLast := view.CaptureAfter(beforeLast, after)
+	w.frame = afterLast
 	for _, condition := range endConditions(afterLast) {
 		if holdsIn(afterLast, condition) && !holdsIn(beforeLast, condition) && w.tryCommand("run until "+condition+within, to) {
 			return true

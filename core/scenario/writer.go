@@ -10,6 +10,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/script"
+	"glassraft/core/view"
 )
 
 // Writer writes a run as commands. A position in the run is the number of events that are done.
@@ -24,6 +25,7 @@ type Writer struct {
 	replica      *script.Runner // has executed the commands in Lines
 	commands     []written      // the commands among the lines
 	singlesUntil int            // writeRun has already tried the events before this position, and doesn't try again
+	frame        *view.Frame    // the latest that writeRun captured, so that the next needn't read the whole logs
 	err          error          // the first error, which stops the writer
 
 	expectedViolations int // the number of violations at the latest call of ExpectViolations
