@@ -76,5 +76,5 @@ func (s modelStates) equal(model porcupine.Model, other modelStates) bool {
 	if model.Equal != nil {
 		return maps.EqualFunc(s, other, model.Equal)
 	}
-	return reflect.DeepEqual(s, other) // Porcupine's default is ==, which panics for a map or a slice.
+	return maps.EqualFunc(s, other, reflect.DeepEqual) // Porcupine's default is ==, which panics for a map or a slice.
 }
