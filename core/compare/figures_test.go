@@ -21,7 +21,7 @@ func TestASlowWriteIsNoOutage(t *testing.T) {
 func TestAWaitBeyondTheClientsTimeoutIsAnOutage(t *testing.T) {
 	t.Parallel()
 	const run = onEtcd + busy + "link latency-min-us=300000 latency-max-us=310000\nrun for 2s\n"
-	c := ask(t, run, "election-tick=5000", few)
+	c := ask(t, run, "election-tick=5000", compare.Options{Repeats: suite.Size(2, 10)})
 	require.Zero(t, row(c, "no_leader_ms").Mean[compare.B].Amount)
 	require.Greater(t, row(c, "write_outage_ms").Mean[compare.B].Amount, 500.0)
 }

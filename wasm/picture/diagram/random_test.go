@@ -12,6 +12,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 	"glassraft/wasm/picture/stage"
 )
 
@@ -73,7 +74,7 @@ func randomRun(t *testing.T, seed uint64) (*history.History, truth) {
 
 func TestRandomRunsAreDrawnTruly(t *testing.T) {
 	walls := 0
-	for seed := uint64(1); seed <= 12; seed++ {
+	for seed := uint64(1); seed <= suite.Size[uint64](5, 12); seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			h, facts := randomRun(t, seed)
 			v := View{Width: 1e6, Height: 800, All: seed%5 == 0}
