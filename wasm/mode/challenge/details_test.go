@@ -1,4 +1,4 @@
-package challenge
+package challenge_test
 
 import (
 	"testing"
@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/wasm/mode/challenge"
 )
 
 func TestAnAppendRequestBuildsOnlyOnAnEntryThatExists(t *testing.T) {
@@ -15,6 +16,6 @@ func TestAnAppendRequestBuildsOnlyOnAnEntryThatExists(t *testing.T) {
 		1: "It carries no entries. It builds on entry 1 (term 1). Its commit index is 0.",
 	} {
 		request := &raftpb.Message{Type: new(raftpb.MsgApp), Index: new(previous), LogTerm: new(previous)}
-		require.Equal(t, want, describeContent(&core.Message{Raft: request}))
+		require.Equal(t, want, challenge.DescribeContent(&core.Message{Raft: request}))
 	}
 }
