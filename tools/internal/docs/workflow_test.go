@@ -46,7 +46,7 @@ func TestTargetsNameOnlyTestsThatExist(t *testing.T) {
 	names := regexp.MustCompile(`\bTest[A-Z]\w+`).FindAllString(read("Makefile", "tools/scripts/*"), -1)
 	require.NotEmpty(t, names)
 	for _, name := range names {
-		isNoTest := name == "TestSlow" || name == "TestGoFiles" // a prefix, and a field of go list
+		isNoTest := name == "TestSlow" || name == "TestGoFiles" || name == "TestImports" // a prefix, and fields of go list
 		require.True(t, isNoTest || strings.Contains(tests, "\nfunc "+name+"("), "there is no %s", name)
 	}
 }
