@@ -2,6 +2,7 @@ package app
 
 import (
 	"fmt"
+	"strings"
 
 	"glassraft/wasm/app/action"
 )
@@ -19,6 +20,7 @@ func (m *Model) suggestionActions() []action.Action {
 			Enabled: func() bool { _, move := m.Session.Retry(); return move.Events != nil },
 			Do:      func(string) error { _, move := m.Session.Retry(); return m.Session.PlayMove(move) },
 		},
+		{ID: action.NewWithClients, Help: "Start a new cluster, and let simulated clients keep writing", NeedsRun: true, Do: m.startWithClients},
 	}
 }
 
@@ -34,4 +36,13 @@ func (m *Model) followSuggestion(i int) error {
 		m.Commands.SetRequest(fmt.Sprintf("x=%d", value+1)) // Keep the user's next write distinct from this move's.
 	}
 	return m.Session.PlayMove(moves[i])
+}
+
+// startWithClients starts a cluster like the current one, and its clients. settings may change the configuration, as the
+// words of a script's config line do.
+func (m *Model) startWithClients(settings string) error {
+	if err := m.Setup.StartAgain(strings.Fields(settings)...); err != nil {
+		return err
+	}
+	return m.Dispatcher.Run(action.Invocation{ID: action.StartClients})
 }
