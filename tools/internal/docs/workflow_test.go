@@ -21,9 +21,9 @@ func TestWorkflowRunsTheTargetsOfCI(t *testing.T) {
 		require.NotEmpty(t, list, file)
 		return list
 	}
-	ci := targets(".ci/run", `(?m)^make (?:-\S+ )*(.+)$`)
+	ci := targets(".ci/run", `(?m)^run (.+)$`)
 	workflow := targets(".github/workflows/checks.yml", `(?m)^ +- (?:run: make )?([a-z0-9 -]+)$`)
-	require.ElementsMatch(t, ci, workflow)
+	require.ElementsMatch(t, ci, append(workflow, "test-setup")) // In the workflow, make runs that as a prerequisite.
 }
 
 // go test passes if -run matches nothing, so a renamed test would silently drop out of its target.
