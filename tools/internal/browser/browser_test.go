@@ -165,7 +165,13 @@ func TestEnsure(t *testing.T) {
 		wantErr string
 		wantRan []string
 	}{
-		{"already there", fake{programs: []string{"chromium", "apt-get"}, root: true}, browser.Chromium, "/bin/chromium", "", nil},
+		{"already there", fake{programs: []string{"chromium-headless-shell", "apt-get"}, root: true}, browser.Chromium, "/bin/chromium-headless-shell", "", nil},
+		{
+			"the shell is added", fake{programs: []string{"chromium", "apt-get"}, root: true, installs: true},
+			browser.Chromium, "/bin/chromium-headless-shell", "", []string{update, install + "chromium-headless-shell fonts-dejavu-core fonts-inter"},
+		},
+		{"the shell isn't needed", fake{programs: []string{"chromium", "apt-get"}, root: true, failing: "update"}, browser.Chromium, "/bin/chromium", "", []string{update}},
+		{"the shell can't be added", fake{programs: []string{"chromium"}}, browser.Chromium, "/bin/chromium", "", nil},
 		{
 			"a wrong CHROME_PATH is not mended", fake{chromePath: "/bin/gone", programs: []string{"apt-get"}, root: true},
 			browser.Chromium, "", `CHROME_PATH="/bin/gone" is not a program`, nil,

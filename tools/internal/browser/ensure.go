@@ -9,32 +9,44 @@ import (
 )
 
 // Ensure returns the path of a browser, as Path does. If the browser is not installed, it installs it with apt-get, provided that
-// the machine has apt-get and we may run it as root. It prints each command to w before running it.
+// the machine has apt-get and we may run it as root. It also tries to add the headless shell to a full Chromium. It
+// prints each command to w before running it.
 func Ensure(w io.Writer, name Name) (string, error) { return LocalMachine().Ensure(w, name) }
 
 // Ensure is like the function Ensure, for the given machine.
 func (m Machine) Ensure(w io.Writer, name Name) (string, error) {
 	path, err := m.Path(name)
-	if !errors.Is(err, ErrNotInstalled) {
+	switch {
+	case errors.Is(err, ErrNotInstalled):
+		if failure := m.install(w, name); failure != nil {
+			return "", fmt.Errorf("%w; %w", err, failure)
+		}
+	case err == nil && name == Chromium && m.Getenv(requirements[name].variable) == "" && !strings.HasSuffix(path, "headless-shell"):
+		_ = m.install(w, name) // The headless shell is only faster, and not every system has a package for it.
+	default:
 		return path, err
 	}
-	needs := requirements[name]
+	return m.Path(name)
+}
+
+// install installs a browser's packages. If it isn't allowed to, the error tells the user what to do.
+func (m Machine) install(w io.Writer, name Name) error {
 	asRoot, ok := m.rootCommandPrefix()
 	if !ok {
-		return "", fmt.Errorf("%w; %s", err, m.advice(name))
+		return errors.New(m.advice(name))
 	}
 	for _, command := range [][]string{
 		{"apt-get", "update"},
-		append([]string{"apt-get", "install", "-y", "--no-install-recommends"}, needs.packages...),
+		append([]string{"apt-get", "install", "-y", "--no-install-recommends"}, requirements[name].packages...),
 	} {
 		command = slices.Concat(asRoot, []string{"env", "DEBIAN_FRONTEND=noninteractive"}, command)
 		line := strings.Join(command, " ")
-		fmt.Fprintf(w, "%v; running %s\n", err, line)
-		if failure := m.Run(w, command[0], command[1:]...); failure != nil {
-			return "", fmt.Errorf("%w, and %s failed: %w", err, line, failure)
+		fmt.Fprintln(w, "running", line)
+		if err := m.Run(w, command[0], command[1:]...); err != nil {
+			return fmt.Errorf("%s failed: %w", line, err)
 		}
 	}
-	return m.Path(name)
+	return nil
 }
 
 // advice tells the user how to get a missing browser.
