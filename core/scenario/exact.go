@@ -15,6 +15,12 @@ import (
 // ErrDiffers means that a script doesn't give the run that it was written for.
 var ErrDiffers = say.Error("the script gives a different run")
 
+// preparedComments mark where the commands of an actor that prepares the cluster end. Links store them.
+var preparedComments = map[history.Actor]string{
+	history.FirstLeader: "# The cluster has its first leader.",
+	history.GivenLogs:   "# The nodes have the given logs.",
+}
+
 // Exact returns the run up to an event as a readable script, followed by the lines in ending. It plays the whole text
 // with Replay, and returns ErrDiffers unless that gives the same events with the same effects. It calls watch between
 // events, and returns its first error.
@@ -22,6 +28,13 @@ func Exact(run *history.History, end history.EventID, ending string, watch func(
 	w, err := NewWriter(run, end, watch)
 	if err != nil {
 		return "", err
+	}
+	for i, id := range slices.Backward(w.line) {
+		if actor := run.Origin(id).Actor; actor.Prepares() {
+			w.WriteUpTo(i + 1)
+			w.Lines = append(w.Lines, preparedComments[actor])
+			break
+		}
 	}
 	if w.WriteUpTo(run.Depth(end)); w.err != nil {
 		return "", w.err
@@ -42,8 +55,8 @@ func Exact(run *history.History, end history.EventID, ending string, watch func(
 	return text, nil
 }
 
-// Replay turns a script back into a run, in which each fault and request is an action of the user. It returns
-// ErrDiffers if a command fails. It calls watch between events, and returns its first error.
+// Replay turns a script back into a run. Once the cluster is prepared, each fault and request is an action of the user.
+// It returns ErrDiffers if a command fails. It calls watch between events, and returns its first error.
 func Replay(file *script.File, newObserver func() core.Observer, watch func(*history.History) error) (*history.History, error) {
 	if err := file.CheckVersion(); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrDiffers, err)
@@ -56,10 +69,15 @@ func Replay(file *script.File, newObserver func() core.Observer, watch func(*his
 	runner := script.NewRunnerIn(run, file)
 	runner.Mute()
 	runner.Watch(func(int) error { return watch(run) })
+	preparer, preparedBefore := preparationOf(file)
 	for command := runner.Next(); command != nil; command = runner.Next() {
-		runner.SetActor(history.UserScript)
-		if do, isEvent := command.Action.(script.Do); isEvent && !schedule.IsRoutine(do.Event) {
+		switch do, isEvent := command.Action.(script.Do); {
+		case command.Line < preparedBefore:
+			runner.SetActor(preparer)
+		case isEvent && !schedule.IsRoutine(do.Event):
 			runner.SetActor(history.User)
+		default:
+			runner.SetActor(history.UserScript)
 		}
 		outcome, _ := runner.Step()
 		if err := runner.Stopped(); err != nil {
@@ -70,4 +88,16 @@ func Replay(file *script.File, newObserver func() core.Observer, watch func(*his
 		}
 	}
 	return run, nil
+}
+
+// preparationOf returns who prepared a script's cluster, and the line of the first command after that, or 0.
+func preparationOf(file *script.File) (history.Actor, int) {
+	for _, command := range file.Commands {
+		for actor, comment := range preparedComments {
+			if command.Comment == comment+"\n" {
+				return actor, command.Line
+			}
+		}
+	}
+	return history.Unknown, 0
 }

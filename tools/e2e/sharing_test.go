@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"net/http"
 	"strings"
@@ -129,6 +130,16 @@ func TestQRCodeOfALink(t *testing.T) {
 	require.True(t, p.visible(testID("share-lesson")), "the links are back")
 }
 
+// runWithALongLink returns a script whose values don't compress, so that a link to the script is long too.
+func runWithALongLink() string {
+	var script strings.Builder
+	script.WriteString(ledCluster)
+	for i := range 100 {
+		fmt.Fprintf(&script, "propose 1 set x %.20x\nstabilize log-level=none\n", sha256.Sum256([]byte{byte(i)}))
+	}
+	return script.String()
+}
+
 // Some chat programs drop long links, so the page says what to do about that.
 func TestSlowLongLinkComesWithAdvice(t *testing.T) {
 	t.Parallel()
@@ -138,12 +149,7 @@ func TestSlowLongLinkComesWithAdvice(t *testing.T) {
 	require.False(t, p.exists("share-long"))
 	p.press("dialog-close")
 
-	var script strings.Builder
-	script.WriteString(ledCluster)
-	for i := range 300 {
-		fmt.Fprintf(&script, "propose 1 set x %d\nstabilize log-level=none\n", i*i)
-	}
-	p.callText("load", script.String())
+	p.callText("load", runWithALongLink())
 	require.Greater(t, len(p.shareLink()), 2_000)
 	require.Contains(t, p.text("share-long"), "Ask people to paste the link into the address bar, or send a file.")
 	at := p.box(testID("share-save")).at(0.5, 0.5)
@@ -175,7 +181,7 @@ func TestSlowQRCodeCanBeClosed(t *testing.T) {
 func TestSlowLongLinkHasNoQRCode(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, clipboard)
-	p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"+strings.Repeat("propose 1 set x "+strings.Repeat("abcdefghijkl-0123456789", 1)+"\nrun for 37ms\ncrash 2\nrestart 2\n", 60))
+	p.callText("load", runWithALongLink())
 	p.openShare()
 	p.press("share-way-code")
 	require.Contains(t, p.text("share.code.long"), "too dense")

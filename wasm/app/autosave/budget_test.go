@@ -99,7 +99,7 @@ func TestShareOffersAScriptAndAFileIfTheRunsLinkWouldNotOpen(t *testing.T) {
 	_, err := link.Wrap(script.SaveShort(h))
 	require.NoError(t, err, "the link would be short enough")
 	x.Act(action.Share)
-	require.True(t, x.Share.LinksToScript())
+	require.True(t, x.Share.LinkOmitsWork())
 	_, fragment, _ := strings.Cut(x.Dialogs.Current.Values[share.ValueLink], "#")
 	require.Equal(t, x.TraceHash(), pagetest.NewBrowser().Open(t, "", fragment, pagetest.WithoutMotion).TraceHash())
 	x.Act(action.SaveRun)

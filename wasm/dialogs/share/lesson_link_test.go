@@ -324,6 +324,8 @@ func TestCodeIsDrawnWhereTheLinkFits(t *testing.T) {
 	x.Act(action.CloseDialog)
 
 	require.NoError(t, x.Session.Load("glassraft 1\n"+pagetest.Three+"campaign 1\nstabilize\n"+strings.Repeat("propose 1 set x 1\nstabilize\n", 200)))
+	x.Send(app.Scrub{Index: 1})
+	x.Act(action.Crash, "2") // A script's link would lose the first branch.
 	x.Act(action.Share)
 	require.Greater(t, len(x.Dialogs.Current.Values[share.ValueLink]), share.QRCodeLengthMax)
 	x.Window.TakeRequests()

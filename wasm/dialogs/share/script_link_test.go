@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/tools/suite"
 	"glassraft/wasm/app"
@@ -74,6 +75,8 @@ func sharedScript(t *testing.T, x *pagetest.Tab) string {
 func TestADemonstrationFitsIntoALink(t *testing.T) {
 	t.Parallel()
 	x := demonstration(t, suite.Size[core.Time](10_000, 60_000)*core.Millisecond)
+	h := x.Session.History()
+	require.NoError(t, h.SetWhatIf(history.WhatIf{Scripts: [2]string{longRun, longRun}, End: h.At()}))
 	fragment := sharedScript(t, x)
 	t.Logf("%d events in %v: %d characters", x.Session.Total(), x.Session.Frame.Now, len(fragment))
 	require.Contains(t, scenetest.Words(x.Model, "card"), "leaves out other branches")
@@ -150,4 +153,74 @@ func TestALinkToAScriptCannotKeepThePageBusy(t *testing.T) {
 	text := "glassraft 1\nadd-nodes 1 voters=(1)\n" + strings.Repeat("run for 100s\n", 100)
 	err := pagetest.Leading(t).Update(app.OpenLink{Fragment: lessonLink(t, text, 1)})
 	require.ErrorContains(t, err, "would take too long")
+}
+
+// shortDemonstration returns a paused page whose run fits into a link of its own, but not into one that is safe to send.
+func shortDemonstration(t *testing.T) *pagetest.Tab {
+	t.Helper()
+	x := pagetest.NewBrowser().Open(t, "", "play")
+	x.Act(action.StartClients)
+	playFor(t, x.Model, 1500*core.Millisecond)
+	x.Act(action.Crash, fmt.Sprint(int(pagetest.Leader(t, x.Model).ID)))
+	playFor(t, x.Model, 1000*core.Millisecond)
+	x.Session.Pause()
+	return x
+}
+
+func TestAShortDemonstrationGetsAShortLink(t *testing.T) {
+	t.Parallel()
+	x := shortDemonstration(t)
+	fragment := sharedScript(t, x)
+	require.LessOrEqual(t, len(fragment), share.QRCodeLengthMax)
+	require.NotContains(t, scenetest.Words(x.Model, "card"), "leaves out")
+
+	y := pagetest.NewBrowser().Open(t, "", fragment)
+	y.RequireAt(x.TraceHash(), x.Session.Frame.Event, x.Session.Total())
+	require.Equal(t, x.Session.Story().String(), y.Session.Story().String())
+}
+
+func TestALongLinkIsKeptIfAScriptWouldLoseSomething(t *testing.T) {
+	t.Parallel()
+	for name, add := range map[string]func(*pagetest.Tab){
+		"a branch": func(x *pagetest.Tab) {
+			x.Send(app.Scrub{Index: x.Session.Total() - 100})
+			x.Act(action.StopClients)
+		},
+		"a question": func(x *pagetest.Tab) {
+			h := x.Session.History()
+			require.NoError(t, h.SetWhatIf(history.WhatIf{Scripts: [2]string{longRun, longRun}, End: h.At()}))
+		},
+	} {
+		x := shortDemonstration(t)
+		add(x)
+		fragment, err := x.Share.Fragment()
+		require.NoError(t, err, name)
+		require.True(t, link.IsRun(fragment), name)
+		require.Greater(t, len(fragment), share.SafeLengthMax, name)
+	}
+}
+
+func TestARunThatIsTooLongForAnyLinkIsRefusedWithoutAReplay(t *testing.T) {
+	suite.FullOnly(t, "plays 300,000 events")
+	t.Parallel()
+	m := pagetest.Scripted(t, pagetest.Three+"add-clients 10\nrun until events > 150000 within 1000s\nrun until events > 300000 within 1000s\n")
+	m.Session.Yield = func(*history.History) error { return session.ErrStopped }
+	_, err := m.Share.Fragment()
+	require.ErrorIs(t, err, link.ErrRunTooLong)
+}
+
+func TestALinkToAScriptKeepsWhoPreparedTheCluster(t *testing.T) {
+	t.Parallel()
+	for _, actor := range []history.Actor{history.FirstLeader, history.GivenLogs} {
+		x := pagetest.NewBrowser().Open(t, "", "", pagetest.WithoutMotion)
+		require.NoError(t, x.Session.LoadAs(actor, "glassraft 1\n"+pagetest.Three+"campaign 1\nstabilize\n"))
+		x.Act(action.StartClients)
+		playFor(t, x.Model, 3000*core.Millisecond)
+		x.Act(action.Crash, "2")
+		y := pagetest.NewBrowser().Open(t, "", sharedScript(t, x))
+		require.Equal(t, x.Session.PreparedEvents(), y.Session.PreparedEvents())
+		for i := range x.Session.Story().Len() {
+			require.Equal(t, x.Session.Story().Item(i).Text, y.Session.Story().Item(i).Text)
+		}
+	}
 }
