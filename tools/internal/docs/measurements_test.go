@@ -18,14 +18,14 @@ func sectionOf(t *testing.T, page, heading string) string {
 	return text
 }
 
-// A reader takes a score in the README for a blind test, so it must be one.
-func TestTheReadmeQuotesScoresOnUnseenInput(t *testing.T) {
+// A reader takes a score in the README for a blind test, so the search must not have been tuned on its bugs.
+func TestTheReadmeQuotesScoresWithoutTuning(t *testing.T) {
 	t.Parallel()
 	scores := regexp.MustCompile(`\b(\d+|all) of \d+\b`).FindAllString(sectionOf(t, "README.md", "Measurements"), -1)
 	require.NotEmpty(t, scores)
-	unseen := sectionOf(t, "docs/measurements.md", "On unseen input")
+	sets := sectionOf(t, "docs/measurements.md", "Finding runs")
 	for _, score := range scores {
-		require.Contains(t, unseen, score)
+		require.Regexp(t, `(?m)\| `+score+` \|.*\| no \|$`, sets)
 	}
 }
 
