@@ -13,8 +13,7 @@ import (
 
 const teachingFile = "../../../docs/teaching.md"
 
-// The tables in docs/teaching.md agree with the lessons.
-func TestTeachingPageListsTheLessons(t *testing.T) {
+func TestTeachingPageListsTheOneHourPath(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile(teachingFile)
 	require.NoError(t, err)
@@ -22,7 +21,7 @@ func TestTeachingPageListsTheLessons(t *testing.T) {
 	require.True(t, found)
 	_, after, found := strings.Cut(rest, "<!-- end of the lessons -->")
 	require.True(t, found)
-	want := before + "-rewrite -->\n" + lessonTable() + "<!-- end of the lessons -->" + after
+	want := before + "-rewrite -->\n" + oneHourPath() + "<!-- end of the lessons -->" + after
 	if *rewrite {
 		require.NoError(t, os.WriteFile(teachingFile, []byte(want), 0o644))
 		return
@@ -30,20 +29,15 @@ func TestTeachingPageListsTheLessons(t *testing.T) {
 	require.Equal(t, want, string(text), "go test ./tools/internal/lessons -run Teaching -rewrite")
 }
 
-// lessonTable returns a table of lessons for each chapter.
-func lessonTable() string {
+// oneHourPath returns the lessons of the one-hour path as a numbered list.
+func oneHourPath() string {
 	var list strings.Builder
-	chapter := ""
+	number := 0
 	for _, l := range web.Lessons() {
-		if l.Chapter != chapter {
-			chapter = l.Chapter
-			fmt.Fprintf(&list, "\n### %s\n\n| | Lesson | Minutes | Afterwards, students can |\n|---|---|---|---|\n", chapter)
-		}
-		star := ""
 		if l.IsShort {
-			star = " ★"
+			number++
+			fmt.Fprintf(&list, "%d. [%s](../web/lessons/%s.txt)\n", number, l.Title, l.Name)
 		}
-		fmt.Fprintf(&list, "| %d | [%s](../web/lessons/%s.txt)%s | %d | %s |\n", l.Number, l.Title, l.Name, star, l.Minutes, l.Goal)
 	}
-	return list.String() + "\n"
+	return "\n" + list.String() + "\n"
 }
