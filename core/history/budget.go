@@ -72,6 +72,11 @@ func (h *History) WhyFull() say.Text {
 	return ""
 }
 
+// IsNearlyFull reports whether the history has nine tenths of the events or the size that it may have.
+func (h *History) IsNearlyFull() bool {
+	return h.Len() >= EventsMax/10*9 || h.budget > 0 && h.Size() >= h.budget/10*9
+}
+
 // withMemoryHint says how to lift a limit on memory. Only the web app is translated, and its users can't lift one.
 func withMemoryHint(why say.Text) say.Text {
 	if !heap.IsAdjustable {

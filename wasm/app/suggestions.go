@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"glassraft/core"
+	"glassraft/core/script"
 	"glassraft/wasm/app/action"
 )
 
@@ -38,11 +40,33 @@ func (m *Model) followSuggestion(i int) error {
 	return m.Session.PlayMove(moves[i])
 }
 
-// startWithClients starts a cluster like the current one, and its clients. settings may change the configuration, as the
-// words of a script's config line do.
+// startWithClients starts a cluster like the current one, with the same steady clients or else the usual ones. settings may
+// change the configuration, as the words of a script's config line do.
 func (m *Model) startWithClients(settings string) error {
+	clients := steadyClients(m.Session.History().Cluster())
 	if err := m.Setup.StartAgain(strings.Fields(settings)...); err != nil {
 		return err
 	}
-	return m.Dispatcher.Run(action.Invocation{ID: action.StartClients})
+	if clients == nil {
+		return m.Dispatcher.Run(action.Invocation{ID: action.StartClients})
+	}
+	return m.Session.ExecuteAndPlay(clients...)
+}
+
+// steadyClients returns the commands that add a cluster's steady clients, with one command for neighbours that are alike.
+func steadyClients(c *core.Cluster) (commands []script.Action) {
+	var add core.AddClients
+	for _, client := range c.Clients() {
+		if !client.IsSteady() {
+			continue
+		}
+		if add.Count > 0 && add.Options == client.Options() {
+			commands = commands[:len(commands)-1]
+		} else {
+			add = core.AddClients{Options: client.Options()}
+		}
+		add.Count++
+		commands = append(commands, script.Do{Event: add})
+	}
+	return commands
 }
