@@ -9,6 +9,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
 )
 
 // nearlyFullRun returns a page whose run has played under load until it paused by itself, and the run's budget.
@@ -51,6 +52,7 @@ func TestFreePlayPausesOnceBeforeItsLimit(t *testing.T) {
 func TestARunAtItsLimitOffersTheSameClusterAgain(t *testing.T) {
 	t.Parallel()
 	m, _ := nearlyFullRun(t)
+	require.Contains(t, scenetest.Words(m, "headline."), "nearly")
 	old := m.Session.History().Cluster()
 	pagetest.Act(t, m, action.Suggestion, "0")
 	c := m.Session.History().Cluster()
@@ -58,5 +60,5 @@ func TestARunAtItsLimitOffersTheSameClusterAgain(t *testing.T) {
 	require.Equal(t, old.Options(), c.Options())
 	require.Len(t, c.Clients(), 4)
 	require.Equal(t, old.Clients()[0].Options(), c.Clients()[3].Options())
-	require.NotContains(t, m.Session.Situation().Headline, "nearly")
+	require.NotContains(t, scenetest.Words(m, "headline."), "nearly")
 }

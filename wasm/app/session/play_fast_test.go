@@ -117,9 +117,9 @@ func TestARunPlaysUntilItIsFull(t *testing.T) {
 		m := pagetest.Scripted(t, fiveWithLeader+"add-clients 5\n")
 		s, h := playAt(m, speed), m.Session.History()
 		h.SetBudget(h.Size() + 50_000)
-		var err error
-		for s.IsPlaying() {
-			err = m.Update(app.Animate{ElapsedMs: 100})
+		err := playUntilPaused(t, m)
+		if err == nil { // It has paused for the warning.
+			err = playUntilPaused(t, m)
 		}
 		require.ErrorIs(t, err, history.ErrFull)
 		require.NotEmpty(t, h.WhyFull(), "no event was rolled back")
