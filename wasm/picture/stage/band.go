@@ -12,6 +12,7 @@ import (
 type Band struct {
 	Members     []core.NodeID
 	Counter     core.NodeID // the node that collects the votes or acknowledgements; 0 for a history band
+	OnlyHalos   bool        // an outline would run through the simulated clients
 	CaptionSize Size        // the size of the caption
 
 	// ShapeBands and PlaceCaptions set the other fields.
@@ -59,7 +60,7 @@ func (p *Plan) ShapeBands(bands []Band) {
 		}
 		outline := p.hull(b.Members)
 		margin := min(p.bandMargin(), min(reachMax, p.reachLimit(b, outline))-p.Radius)
-		if len(b.Members) > 1 && margin >= p.bandMargin()*0.4 {
+		if len(b.Members) > 1 && !b.OnlyHalos && margin >= p.bandMargin()*0.4 {
 			outline.Reach = p.Radius + margin*width
 			b.Strokes = []Stroke{outline}
 			continue

@@ -9,13 +9,14 @@ import (
 // Rows holds the sizes for the layout in which each node is to the left of its row of the table. Messages and the
 // captions of history bands go further left. Package table computes these sizes.
 type Rows struct {
-	Scale  float64
-	Left   float64 // the room to the left of the nodes
-	Radius float64 // the radius of each node
-	First  float64 // the distance from the table's top to the centre of the first node
-	Pitch  float64 // the distance from one node to the next
-	Table  Size
-	Foot   float64 // the height of the empty space at the table's bottom, for a line of captions
+	Scale   float64
+	Left    float64 // the room to the left of the nodes
+	Radius  float64 // the radius of each node
+	Clients float64 // the room for simulated clients, to the right of the nodes
+	First   float64 // the distance from the table's top to the centre of the first node
+	Pitch   float64 // the distance from one node to the next
+	Table   Size
+	Foot    float64 // the height of the empty space at the table's bottom, for a line of captions
 }
 
 // RowsGap is the gap between the nodes and the table, which leaves room for a band's outline.
@@ -25,7 +26,7 @@ const RowsGap = 12
 const SideWallGap = 10
 
 // Width returns the width of everything to the left of the table.
-func (r Rows) Width() float64 { return r.Left + 2*r.Radius + RowsGap }
+func (r Rows) Width() float64 { return r.Left + 2*r.Radius + r.Clients + RowsGap }
 
 // arrange centres the rows in a picture.
 func (r Rows) arrange(size Size) arrangement {

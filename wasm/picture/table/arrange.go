@@ -36,14 +36,14 @@ func (m *Model) arrange(need Need, contents *stage.Contents) {
 	m.ring = newLayout(need, in.topics)
 	m.rows, contents.Rows = m.ring.unrolled(in.size, *contents)
 	// On a projector, large text matters more than the ring, except under load.
-	contents.Table, contents.NeverBelow = m.ring.Size, need.openEnded && (!in.projected || in.projectsLoad)
+	contents.Table, contents.NeverBelow = m.ring.Size, need.openEnded && (!in.projected || in.hasLane)
 	switch {
 	case in.window.isLow, in.window.isUpright && (need.nodes > 3 || need.disks):
 		contents.ForceRows = true
 	case in.window.isUpright:
 		m.ring, contents.Stacked = m.ring.belowTriangle(in.size, *contents), true
 	case !contents.NeedsRows(in.size, need.nodes):
-	case contents.NeverBelow, in.projectsLoad:
+	case contents.NeverBelow, in.projected && in.hasLane:
 		m.ring, contents.SqueezedScale = m.ring.squeezed(in.size, *contents)
 	default: // Give up the table's padding if the ring then fits.
 		tight, tighter := m.ring.tight(), *contents
