@@ -59,8 +59,7 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		msg = app.Act{ID: action.ID(target.GetAttribute("data-down"))}
 	case pressed && target.HasAttribute("data-act"):
 		msg = clickMessage(target)
-	// If some of the lesson's narration is still out of sight, scroll to it instead of advancing.
-	case p.advancesLesson(name) && host.Call("readOn").Bool():
+	case p.readsOn(name):
 		e.PreventDefault()
 		return
 	case e.Get("repeat").Truthy() && p.model.Dispatcher.ActionFor(name).ID == action.MakeMove:
@@ -73,6 +72,10 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	e.PreventDefault()
 	p.update(msg)
 }
+
+// readsOn scrolls to the rest of the lesson's narration if a key would advance while some is out of sight, and reports
+// whether it did.
+func (p *page) readsOn(key string) bool { return p.advancesLesson(key) && host.Call("readOn").Bool() }
 
 // advancesLesson reports whether a key is a shortcut for the lesson's main button. That includes keys such as Space
 // while a question is open, although they have no action then.

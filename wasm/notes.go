@@ -38,7 +38,10 @@ func (p *page) listenToNotesWindow() {
 			if letter, isLetter := shortcutLetter(name, data.Get("code").String()); isLetter {
 				name = letter
 			}
-			p.update(app.Key{Key: p.model.Lessons.KeyFromNotes(name)})
+			name = p.model.Lessons.KeyFromNotes(name)
+			if !p.readsOn(name) {
+				p.update(app.Key{Key: name})
+			}
 		}
 	})
 }

@@ -35,7 +35,7 @@ func TestPresentingHidesAndEnlarges(t *testing.T) {
 	require.Greater(t, size(testID("why")), sentence)
 	require.Greater(t, p.box(".log .write").Height, label)
 	require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 1440)
-	p.press("by-events")
+	p.stepByEvents()
 	event := p.frame().Event
 	p.key(" ")
 	p.key(" ")
@@ -336,4 +336,19 @@ func TestAReloadKeepsPresentationMode(t *testing.T) {
 		p.reload()
 		require.Equal(t, isPresenting, evaluate[bool](p, `document.body.hasAttribute("data-present")`))
 	}
+}
+
+func TestSlowPageDownInTheSpeakersWindowScrollsALongTextFirst(t *testing.T) {
+	t.Parallel()
+	long := strings.Repeat("\n  A node that hears from no leader for a while starts an election.", 30)
+	packed, err := link.WrapLesson(script.MeaningsToday, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Long."+long+"\nsay Short.\n")
+	require.NoError(t, err)
+	p := startPageAt(t, nil, "#"+packed.At(1), reducedMotion, viewport(1280, 720))
+	p.waitText("lesson-say", "Long.")
+	p.menu("notes")
+	const notes = `open("", "glassraft-notes").document`
+	p.WaitUntil(t, notes+`.querySelector("#where")?.textContent.includes("step 1 of")`)
+	evaluate[bool](p, notes+`.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", code: "" }))`)
+	p.WaitUntil(t, query(".say")+".scrollTop > 0 || glassraft.lesson().step > 1")
+	require.Equal(t, "step 1 of 2", p.text("lesson-step"))
 }
