@@ -140,15 +140,40 @@ const drawStage = () => {
 /** Returns a picture of the visible part of the diagram of messages. */
 const drawDiagram = () => drawRegion(/** @type {SVGSVGElement} */ (document.querySelector('[data-root="diagram"]')));
 
-/** Returns a picture of the diagram, with the page's sentence at the bottom. */
+/** Returns the timeline if it shows the clients' chart, which belongs in a handout, and otherwise null. */
+const findChart = () => {
+  const strip = /** @type {SVGSVGElement} */ (document.querySelector('[data-root="strip"]'));
+  return document.body.dataset.clients !== undefined && strip.getBoundingClientRect().width > 0 ? strip : null;
+};
+
+/**
+ * Adds the clients' chart, if there is one, and scales it to the width. Returns the height.
+ * @param {Element} picture
+ * @param {number} top
+ * @param {number} width
+ */
+const drawChart = (picture, top, width) => {
+  const chart = findChart();
+  if (chart === null) {
+    return 0;
+  }
+  const view = chart.viewBox.baseVal;
+  const scale = (width - margin) / view.width;
+  const group = addElement(picture, "g", { transform: `translate(${margin / 2} ${round(top)}) scale(${scale})` });
+  drawSVG(chart, group, /** @type {DOMMatrix} */ (chart.getScreenCTM()).inverse());
+  return view.height * scale + margin / 2;
+};
+
+/** Returns a picture of the diagram, with the clients' chart and the page's sentence at the bottom. */
 const drawDiagramHandout = () => {
   const { picture } = drawDiagram();
   const { width, height } = picture.viewBox.baseVal;
   addElement(picture, "rect", { x: 0, y: height, width, height, ...backgroundFill(findStage()) }); // covers the lines that are out of view
-  return resize(picture, width, height + drawCaption(picture, height, width) + margin);
+  const y = height + drawChart(picture, height, width);
+  return resize(picture, width, y + drawCaption(picture, y, width) + margin);
 };
 
-/** Returns a picture of the stage, with the card and the page's sentence below it. */
+/** Returns a picture of the stage, with the card, the clients' chart and the page's sentence below it. */
 const drawHandout = () => {
   const stage = findStage();
   const picture = createPicture({ x: 0, y: 0, width: 0, height: 0 }, backgroundFill(stage));
@@ -159,8 +184,9 @@ const drawHandout = () => {
   const clusterWidth = Math.max(bounds.width, cardEnd.x - bounds.x);
   let y = bounds.height + cardEnd.y + 2 * margin;
 
-  const width = Math.max(handoutWidthMin, clusterWidth + 2 * margin);
+  const width = Math.max(handoutWidthMin, clusterWidth + 2 * margin, findChart()?.viewBox.baseVal.width ?? 0);
   cluster.setAttribute("transform", `translate(${round((width - clusterWidth) / 2 - bounds.x)} ${round(margin - bounds.y)})`);
+  y += drawChart(picture, y, width);
   y += drawCaption(picture, y, width) + margin;
   return resize(picture, width, y);
 };
