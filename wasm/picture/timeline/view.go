@@ -46,9 +46,6 @@ func (t *View) Position(index int) float64 {
 	return float64(t.run.Time(t.line()[index-1]))
 }
 
-// end returns the position of the branch's last event.
-func (t *View) end() float64 { return t.Position(len(t.line())) }
-
 // IndexAt returns the index of the last event at or before a position on the axis, or 0 if there is none.
 func (t *View) IndexAt(at float64) int {
 	return sort.Search(len(t.line()), func(i int) bool { return t.Position(i+1) > at })

@@ -1,7 +1,6 @@
 package draw
 
 import (
-	"cmp"
 	"math"
 	"strconv"
 	"strings"
@@ -101,24 +100,22 @@ func writeRing(d *strings.Builder, at stage.Pixel) {
 	d.WriteString("M" + ui.Coord(at.X-markRadius) + " " + ui.Coord(at.Y) + arc + ui.Coord(2*markRadius) + " 0" + arc + ui.Coord(-2*markRadius) + " 0")
 }
 
-// labelMarks labels the latest cross and the latest retry, to show what such marks mean.
+// labelMarks labels the latest cross, to show what such marks mean, and the slowest retry.
 func labelMarks(b *ui.Builder, h *history.History, a stripAxis, record availability.Record) {
 	const key = laneKey + ".notes"
-	const retryLatencyMin = 300 * core.Millisecond // A lower label would cover the usual answers.
-	b.AddGroup(key, [2]any{a, record}, func() {
+	retry := slowestRetry(record)
+	b.AddGroup(key, [3]any{a, record.Total().Failures, retry}, func() {
 		addLayer(b, key)
-		var failure, retry availability.Request
+		var failure availability.Request
 		for r := range record.Distinct(core.Never) {
-			switch {
-			case r.Outcome != core.Answered:
-				failure = cmp.Or(failure, r)
-			case r.Attempts > 1 && r.Latency() >= retryLatencyMin:
-				retry = cmp.Or(retry, r)
+			if r.Outcome != core.Answered {
+				failure = r
+				break
 			}
 		}
 		var taken stage.Box
 		add := func(name string, text say.Text, box stage.Box) {
-			if box.Right <= a.size.Width && !box.Overlaps(taken) {
+			if !box.Overlaps(taken) {
 				b.Text(key, key+name, "svg:text", text, "class", "note", "x", ui.Coord(box.Left), "y", ui.Coord(box.Bottom))
 				taken = box
 			}
@@ -128,18 +125,57 @@ func labelMarks(b *ui.Builder, h *history.History, a stripAxis, record availabil
 			text := say.Fill("gave up, {time}", availability.Duration(failure.Latency()))
 			add(".failure", text, a.noteUnder(a.placeOf(h, failure), text))
 		}
-		if retry.Attempts > 0 {
-			// Translators: labels a request in a chart. {time} is how long it took in all.
-			text := say.Fill("retried, {time}", availability.Duration(retry.Latency()))
-			add(".retry", text, noteBeside(a.placeOf(h, retry), text))
+		for end, s := range record.Buckets(a.duration(dotPitch)) {
+			if retry > 0 && s.SlowestRetried == retry {
+				// Translators: labels a request in a chart. {time} is how long it took in all.
+				text := say.Fill("retried, {time}", availability.Duration(retry))
+				add(".retry", text, a.noteBeside(stage.Pixel{X: a.x(float64(end)) + dotPitch, Y: a.latencyY(retry)}, text))
+				break
+			}
 		}
 	})
 }
 
-// noteBeside returns the box for a label on the right of a mark. Its bottom is the baseline.
-func noteBeside(mark stage.Pixel, text say.Text) stage.Box {
+// slowestRetry returns the latency of the slowest retry since the latest outage, which the headline also gives. If none
+// is slow enough for a label, it tries the earlier outages, and finally returns 0.
+func slowestRetry(record availability.Record) core.Time {
+	const latencyMin = 300 * core.Millisecond // A lower label would cover the usual answers.
+	slowest := record.Total().SlowestRetried
+	if slowest < latencyMin {
+		return 0
+	}
+	for o := range record.Outages(0) {
+		if since := record.Since(o.Event).SlowestRetried; since >= latencyMin {
+			return since
+		}
+	}
+	return slowest
+}
+
+// drawKey says what a hollow dot means, at the right end of the title's row. It returns where the key begins.
+func drawKey(b *ui.Builder, a stripAxis) (left float64) {
+	const key = laneKey + ".key"
+	text := say.Text("retried") // Translators: the key to a kind of dot in a chart, for a request that was sent again.
+	x := a.toScale().to - stage.TextWidth(say.Shown(text), laneFontSize)
+	b.AddGroup(key, a, func() {
+		addLayer(b, key)
+		var ring strings.Builder
+		writeRing(&ring, stage.Pixel{X: x - 2*markRadius, Y: laneTitleY - 4})
+		b.Add(key, key+".ring", "svg:path", "class", "retries", "d", ring.String())
+		b.Text(key, key+".text", "svg:text", text, "x", ui.Coord(x), "y", ui.Coord(laneTitleY))
+	})
+	return x - 4*markRadius
+}
+
+// noteBeside returns the box for a label on the right of a mark, or under it if there is no room. Its bottom is the
+// baseline.
+func (a stripAxis) noteBeside(mark stage.Pixel, text say.Text) stage.Box {
 	left, baseline := mark.X+7, max(mark.Y+4, laneTop+7)
-	return stage.Box{Left: left, Top: baseline - laneFontSize, Right: left + stage.TextWidth(say.Shown(text), laneFontSize), Bottom: baseline}
+	right := left + stage.TextWidth(say.Shown(text), laneFontSize)
+	if right > a.size.Width {
+		return a.noteUnder(mark, text)
+	}
+	return stage.Box{Left: left, Top: baseline - laneFontSize, Right: right, Bottom: baseline}
 }
 
 // noteUnder is like noteBeside, but the label ends under the mark, which leaves room for later marks. If there is no room,

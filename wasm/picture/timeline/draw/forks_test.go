@@ -70,23 +70,19 @@ func TestAPresentedRunLeadsBackFromEveryQuestion(t *testing.T) {
 	t.Parallel()
 	m := branching(t)
 	pagetest.Press(t, m, action.TogglePresenting)
-	goBack := func() {
-		button, _ := scenetest.RequireTestID(t, m, "other-run")
-		pagetest.Act(t, m, action.GoToBranch, scenetest.Attr(button, "data-arg"))
-	}
-	require.NoError(t, m.Seek(21))
+	scrub(t, m, 21)
 	for _, question := range []string{"crash 1", "crash 2", "campaign 1"} {
-		require.NoError(t, m.Do(question))
-		goBack()
+		do(t, m, question)
+		pressOtherRun(t, m)
 		require.Equal(t, []int{21, 101}, []int{m.Session.Frame.Event, m.Session.Total()}, question)
 	}
 
-	require.NoError(t, m.Do("crash 1"))
-	require.NoError(t, m.Do("crash 2"))
-	require.NoError(t, m.Seek(22))
-	require.NoError(t, m.Do("restart 1"))
-	goBack()
-	goBack()
+	do(t, m, "crash 1")
+	do(t, m, "crash 2")
+	scrub(t, m, 22)
+	do(t, m, "restart 1")
+	pressOtherRun(t, m)
+	pressOtherRun(t, m)
 	require.Equal(t, []int{21, 101}, []int{m.Session.Frame.Event, m.Session.Total()}, "a question within a question")
 }
 

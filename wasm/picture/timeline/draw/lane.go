@@ -63,7 +63,11 @@ func drawLane(b *ui.Builder, m *app.Model, a stripAxis, record availability.Reco
 	outages.drawBehindAnswers(b)
 	drawScales(b, a, hasClients)
 	drawAnswers(b, m, a, end)
-	outages.drawInFront(b, a.margin+stage.TextWidth(say.Shown(title), laneFontSize))
+	room := interval{a.margin + stage.TextWidth(say.Shown(title), laneFontSize) + labelGap, a.size.Width}
+	if total.SlowestRetried > 0 && a.size.Width >= laneWideMin { // On a phone, the outages need the row.
+		room.to = drawKey(b, a)
+	}
+	outages.drawInFront(b, room)
 
 	if m.Session.IsRunning() { // Frequent updates would make the Orca screen reader drop announcements.
 		total.Answers = 0

@@ -19,6 +19,7 @@ import (
 	"glassraft/wasm/picture/timeline/draw"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 const (
@@ -264,4 +265,59 @@ func TestACrashIsNotLabelledLikeAPlannedStop(t *testing.T) {
 	require.Contains(t, words, "S2 down")
 	require.Contains(t, words, "S3 crashed")
 	require.NotContains(t, words, "S3 down")
+}
+
+func TestTheLaneLabelsTheRetryThatTheHeadlineNames(t *testing.T) {
+	t.Parallel()
+	compared := 0
+	for wait := 0; wait < 400; wait += 50 {
+		m := loaded(t, fmt.Sprintf("run for %dms", wait+1), "crash 1", "run for 1200ms", "restart 1", "run for 500ms")
+		m.Session.ByEvents = false
+		do(t, m, "crash leader")
+		do(t, m, "run for 1200ms")
+		now := m.Session.Situation()
+		if figure := regexp.MustCompile(`up to (\d+)`).FindStringSubmatch(now.Headline + now.Sentence); figure != nil {
+			require.Regexp(t, `^retried, `+figure[1]+`\W+ms$`, scenetest.Words(m, "strip.clients.notes"), wait)
+			compared++
+		}
+	}
+	require.GreaterOrEqual(t, compared, 4)
+}
+
+func TestHollowDotsHaveAKey(t *testing.T) {
+	t.Parallel()
+	require.NotContains(t, scenetest.Words(loaded(t), "strip.clients"), "retried")
+	require.Equal(t, "retried", scenetest.Words(loaded(t, "crash 1", "run for 1s"), "strip.clients.key"))
+}
+
+var verticalLine = regexp.MustCompile(`M0 ([\d.]+)V([\d.]+)`)
+
+func TestNoLineRunsThroughALabelOfTheLane(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "crash 1", "run for 450ms", "restart 1", "run for 1s")
+	s := scene.Draw(m)
+	var keys []string
+	for _, e := range scenetest.Drawn(s, "strip.") {
+		keys = append(keys, e.Key)
+	}
+	for _, line := range []string{"strip.cursor", "strip.actions.guides"} {
+		require.Less(t, slices.Index(keys, line), slices.Index(keys, "strip.clients.notes.retry"), "the label's halo hides %s", line)
+	}
+	requireClear := func(labels []vdom.Element) {
+		cursor, _ := scenetest.RequireTestID(t, m, "strip-cursor")
+		lines := verticalLine.FindAllStringSubmatch(scenetest.Attr(cursor, "d"), -1)
+		require.NotEmpty(t, lines)
+		require.NotEmpty(t, labels)
+		for _, label := range labels {
+			for _, line := range lines {
+				baseline := scenetest.Number(t, scenetest.Attr(label, "y"))
+				require.False(t, scenetest.Number(t, line[1]) < baseline && baseline-8 < scenetest.Number(t, line[2]), label.Text)
+			}
+		}
+	}
+	requireClear(slices.Concat(scenetest.Drawn(s, "strip.clients.scales.at."), scenetest.WithAttr(s, "class", "leads")))
+	m = pagetest.Scripted(t, threeLed+"run for 1s\n"+startClients)
+	resizeStrip(t, m, stripWidth)
+	scrub(t, m, m.Timeline.IndexAt(float64(600*core.Millisecond)))
+	requireClear(scenetest.WithAttr(s, "text-anchor", "end"))
 }

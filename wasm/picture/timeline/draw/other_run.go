@@ -1,7 +1,6 @@
 package draw
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -16,34 +15,33 @@ import (
 )
 
 // OtherRun describes a fork in presentation mode, which hides the strip unless it has a lane. It draws a line of text
-// about the current branch, and a button that goes to the other branch.
+// about the current branch, and a button that ends the teacher's digression, or else goes to the latest fork's branch.
 func OtherRun(b *ui.Builder, m *app.Model) {
 	if !m.Appearance.Presenting || m.Session.Traits().Guided {
 		return
 	}
-	forks := m.Timeline.Forks()
-	if len(forks) == 0 {
+	var own, name say.Text
+	var to history.EventID
+	forks := m.Timeline.RevealedForks()
+	if back, hasWayBack := m.Timeline.WayBack(); hasWayBack {
+		if i := slices.IndexFunc(forks, func(f timeline.Fork) bool { return f.End == back.End }); i >= 0 {
+			own, _ = describeFork(m, &forks[i])
+		}
+		name, to = say.Text("other run: back to where you left it"), back.End // Its next action is still a secret.
+	} else if len(forks) > 0 {
+		f := &forks[len(forks)-1]
+		own, name = describeFork(m, f)
+		to = f.To
+	} else {
 		return
 	}
-	f := wayBack(forks, m.Session.History().Line())
-	own, name := describeFork(m, f)
-	branch := strconv.Itoa(int(f.To))
+	branch := strconv.Itoa(int(to))
 	b.AddGroup("runs", [3]string{own, name, branch}, func() {
 		runs := b.Add(ui.RootCluster, "runs", "span", "class", "other-run")
 		b.Text(runs, "runs.own", "span", own, "data-testid", "this-run")
 		b.Text(runs, "runs.other", "button", name, "type", "button",
 			"data-act", string(action.GoToBranch), "data-arg", branch, "data-testid", "other-run")
 	})
-}
-
-// wayBack returns the latest fork to a branch that is older than the current one, or else the latest of all. Of several
-// at one event it returns the oldest, so that the demonstration wins over the earlier questions about it.
-func wayBack(forks []timeline.Fork, line []history.EventID) *timeline.Fork {
-	older := slices.DeleteFunc(slices.Clone(forks), func(f timeline.Fork) bool { return f.To > line[f.Index] })
-	if len(older) > 0 {
-		forks = older
-	}
-	return new(slices.MaxFunc(forks, func(a, b timeline.Fork) int { return cmp.Or(a.Index-b.Index, cmp.Compare(b.To, a.To)) }))
 }
 
 // describeFork names the action with which the current branch begins, and that of the other branch. own is "" until the

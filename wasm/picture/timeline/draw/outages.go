@@ -77,10 +77,10 @@ func (c outageChart) drawBehindAnswers(b *ui.Builder) {
 	})
 }
 
-// drawInFront draws the narrow gaps, and a bracket and a label for each outage. The labels begin after titleEnd.
-func (c outageChart) drawInFront(b *ui.Builder, titleEnd float64) {
+// drawInFront draws the narrow gaps, and a bracket and a label for each outage. The labels stay inside room.
+func (c outageChart) drawInFront(b *ui.Builder, room interval) {
 	const key = laneKey + ".outages"
-	b.AddGroup(key, [2]any{c.stamp, titleEnd}, func() {
+	b.AddGroup(key, [2]any{c.stamp, room}, func() {
 		addLayer(b, key)
 		outages := c.outages()
 		c.shade(b, key, outages, true)
@@ -96,7 +96,7 @@ func (c outageChart) drawInFront(b *ui.Builder, titleEnd float64) {
 			// Translators: a short label for a write outage in a chart.
 			labels[0].brief = say.Fill("{time} gap", availability.Duration(outages[0].Length()))
 		}
-		row := labelRow{room: interval{titleEnd + labelGap, c.axis.size.Width}, fontSize: outageFontSize, offsetMax: outageOffsetMax}
+		row := labelRow{room: room, fontSize: outageFontSize, offsetMax: outageOffsetMax}
 		for i, l := range row.place(labels) {
 			ui.WriteLine(&ties, l.x, laneTop, l.nearest(), laneTitleY+4)
 			b.Text(key, key+"."+strconv.Itoa(i), "svg:text", l.text, "class", "outage", "x", ui.Coord(l.centre()), "y", ui.Coord(laneTitleY), "data-testid", "strip.outage")

@@ -20,5 +20,5 @@ func TestManyViolationsDoNotCoverTheLane(t *testing.T) {
 	}
 	require.Greater(t, len(m.Session.Checks().Violations()), len(properties))
 	lines := scenetest.Attr(scenetest.WithAttr(scene.Draw(m), "data-testid", "strip.broken")[0], "d")
-	require.Equal(t, len(properties), strings.Count(lines, "M"))
+	require.Equal(t, 2*len(properties), strings.Count(lines, "M"), "each line has a break for the labels")
 }

@@ -1,0 +1,96 @@
+package timeline
+
+import (
+	"slices"
+	"sort"
+
+	"glassraft/core/history"
+	"glassraft/wasm/narration/stop"
+)
+
+// presentation records what the audience has seen of a run. It is the zero value unless a run is being presented.
+type presentation struct {
+	isSeen     []bool      // by EventID: the event or a later one of its branch has been on screen
+	latest     Departure   // the moment that is on screen
+	departures []Departure // the branches that the teacher has left and not returned to, the latest last
+
+	rehearsalEnd history.EventID // the end of the branch when presenting began
+	isRehearsing bool            // the moment on screen is before rehearsalEnd
+	isRehearsed  bool            // it has been, so the teacher isn't just improvising
+}
+
+// Departure is a moment that the teacher may return to.
+type Departure struct {
+	At  history.EventID
+	End history.EventID // the end of its branch
+}
+
+// FollowPresentation records the moment that is on screen, and says when the rehearsal ends. It must come last in a
+// transaction, because an action may visit events that it doesn't show, and a rollback doesn't undo the record.
+func (m *Model) FollowPresentation() {
+	h, p := m.session.History(), &m.presentation
+	if !m.session.IsPresented() || len(h.Line()) == 0 {
+		*p = presentation{}
+		return
+	}
+	now := Departure{At: h.At(), End: h.Line()[len(h.Line())-1]}
+	if p.isSeen == nil {
+		p.latest, p.rehearsalEnd = now, now.End
+		m.session.Notify("") // The last output may be a transcript.
+	}
+	p.isSeen = append(p.isSeen, make([]bool, max(h.Len()+1-len(p.isSeen), 0))...)
+	for id := now.At; id != history.Start && !p.isSeen[id]; id = h.Parent(id) {
+		p.isSeen[id] = true
+	}
+
+	if i := slices.IndexFunc(p.departures, func(d Departure) bool { return m.isOnBranch(d.End) }); i >= 0 {
+		p.departures = p.departures[:i]
+	} else if !m.isOnBranch(p.latest.End) {
+		p.departures = append(p.departures, p.latest)
+	}
+	p.latest = now
+
+	situation, isOnRehearsal := m.session.Situation(), m.isOnBranch(p.rehearsalEnd)
+	isAtRest := situation != nil && situation.IsQuiet // Next doesn't go through the heartbeats at the end.
+	hasEnded := isAtRest || h.Depth(now.At) >= h.Depth(p.rehearsalEnd)
+	if p.isRehearsing && isOnRehearsal && hasEnded && !m.session.Traits().Guided {
+		m.session.Notify("The rehearsal ends here.")
+		m.session.Revision++
+	}
+	p.isRehearsing = isOnRehearsal && !hasEnded
+	p.isRehearsed = p.isRehearsed || p.isRehearsing
+}
+
+func (m *Model) isOnBranch(id history.EventID) bool {
+	h := m.session.History()
+	depth := h.Depth(id)
+	return depth == 0 || depth <= len(h.Line()) && h.Line()[depth-1] == id
+}
+
+// WayBack returns the moment at which the teacher's latest digression began, or false if there is none.
+func (m *Model) WayBack() (Departure, bool) {
+	h, p := m.session.History(), &m.presentation
+	if len(p.departures) > 0 {
+		return p.departures[len(p.departures)-1], true
+	}
+	// An action after the rehearsal's end extends the branch instead of leaving it.
+	hasActedSince := h.Depth(stop.SinceLatestAction(h).Action) > h.Depth(p.rehearsalEnd)
+	return Departure{At: p.rehearsalEnd, End: p.rehearsalEnd}, p.isRehearsed && hasActedSince
+}
+
+// Revealed returns how many events of the branch the timeline may show: all, or in a presentation those up to the
+// furthest that the audience has seen.
+func (m *Model) Revealed() int {
+	line, isSeen := m.line(), m.presentation.isSeen
+	if isSeen == nil {
+		return len(line)
+	}
+	seen := sort.Search(len(line), func(i int) bool { return int(line[i]) >= len(isSeen) || !isSeen[line[i]] })
+	return max(seen, m.session.Frame.Event)
+}
+
+// RevealedForks is like Forks, but omits those after the Revealed events.
+func (m *Model) RevealedForks() []Fork {
+	forks, revealed := m.Forks(), m.Revealed()
+	return forks[:sort.Search(len(forks), func(i int) bool { return forks[i].Index > revealed })]
+}
