@@ -71,15 +71,16 @@ func (n *Node) splitEarlyResponses(m *raftpb.Message) (early []*raftpb.Message, 
 
 // swapResponses swaps the responses of the first and the last pending write (BreakResponsesOutOfOrder).
 func (n *Node) swapResponses() {
-	last := len(n.appends) - 1
+	last := len(n.appends.ops) - 1
 	if last < 1 || !n.hasBreak(BreakResponsesOutOfOrder) {
 		return
 	}
 	n.reportBreak(BreakResponsesOutOfOrder)
-	first, newest := *n.appends[0], *n.appends[last]
+	ops := n.appends.edit()
+	first, newest := *ops[0], *ops[last]
 	first.message, newest.message = cloneMessage(first.message), cloneMessage(newest.message)
 	first.message.Responses, newest.message.Responses = newest.message.Responses, first.message.Responses
-	n.appends[0], n.appends[last] = &first, &newest
+	ops[0], ops[last] = &first, &newest
 }
 
 // appliedAtRestart returns the applied index that the driver assumes after a restart, and the index

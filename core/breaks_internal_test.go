@@ -17,15 +17,15 @@ func (c *Cluster) Break(id NodeID, careless func(*Node)) Effects {
 // ForgetVote sends the responses to the first pending write but never does the write.
 func ForgetVote(n *Node) {
 	defer n.afterInput()
-	op := n.appends[0]
-	n.appends = n.appends[1:]
+	op := n.appends.ops[0]
+	n.appends.remove(0)
 	n.completeOperation(op)
 }
 
 // AcknowledgeEarly sends the responses to the first pending write, which stays pending.
 func AcknowledgeEarly(n *Node) {
 	defer n.afterInput()
-	for _, m := range n.appends[0].Responses() {
+	for _, m := range n.appends.ops[0].Responses() {
 		if NodeID(m.GetTo()) != n.id {
 			n.config.Network.Send(n.id, m, nil)
 		}
@@ -35,8 +35,8 @@ func AcknowledgeEarly(n *Node) {
 // ApplyTwice does the first pending apply and applies its entries again.
 func ApplyTwice(n *Node) {
 	defer n.afterInput()
-	op := n.applies[0]
-	n.applies = n.applies[1:]
+	op := n.applies.ops[0]
+	n.applies.remove(0)
 	n.applyAll(op.Entries)
 	for _, e := range op.Entries {
 		if e.GetType() == raftpb.EntryNormal {

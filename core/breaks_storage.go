@@ -24,7 +24,7 @@ func (n *Node) storage() raft.Storage {
 // unwrittenEntries returns the entries in the append thread's pending writes.
 func (n *Node) unwrittenEntries() []*raftpb.Entry {
 	var entries []*raftpb.Entry
-	for _, op := range n.appends {
+	for _, op := range n.appends.ops {
 		if op.write.snapshot != nil {
 			entries = nil
 		}

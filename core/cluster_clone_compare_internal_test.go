@@ -224,6 +224,7 @@ func (w *walker) walkSlice(path string, a, b reflect.Value) {
 	mayBeDelivered := strings.HasSuffix(path, ".unstable.entries") || strings.HasSuffix(path, ".MsgApp.Entries")
 	isFull := a.Cap() == a.Len() && b.Cap() == b.Len()
 	known := strings.Contains(path, ".store.entries.") || mayBeDelivered && isFull
+	known = known || a.Type() == reflect.TypeFor[[]*Operation]() && b.Cap() == b.Len() // see operationQueue
 	if b.Cap() > 0 && a.Pointer() == b.Pointer() && !known {
 		w.report(path, "shares its array")
 	}

@@ -46,7 +46,7 @@ func (n *Node) digest() raftstate.Hash {
 		panicOnStorageError(err)
 		h = h.AddValue(entries)
 	}
-	for _, op := range slices.Concat(n.appends, n.applies) {
+	for _, op := range slices.Concat(n.Pending()) {
 		h = h.AddBool(op.Apply).AddValue(op.message)
 	}
 	h = h.AddValue(n.deferredReports)

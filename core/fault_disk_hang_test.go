@@ -299,3 +299,57 @@ func TestNodeWhoseSnapshotWaitsForTheDiskHasNoTimer(t *testing.T) {
 	w.RunUntil(func() bool { return w.Node(3).State().Role == core.Candidate })
 	w.requireValue("x", "5", 3)
 }
+
+func TestLimitOnMessagesNamesAHungDiskAndAWayOut(t *testing.T) {
+	t.Parallel()
+	w := ledWorld(t, 1, with(async))
+	w.Do(core.Crash{Node: 1})
+	w.Do(core.Restart{Node: 1})
+	w.Do(hang(1))
+	var err error
+	for range core.InFlightMax + 1 { // Each vote for itself waits for a write.
+		if _, err = w.C.Do(core.Campaign{Node: 1}); err == nil {
+			_, err = w.C.Do(core.Ready{Node: 1})
+		}
+	}
+	const advice = "writes are waiting for the disk of S1, which is too many to continue; crash S1, or go back"
+	require.ErrorIs(t, err, core.ErrLimit)
+	require.ErrorContains(t, err, advice)
+	_, err = w.C.Do(core.Propose{Node: 1, Request: "set x 1"})
+	require.ErrorContains(t, err, advice)
+
+	for _, e := range []core.Event{core.Crash{Node: 1}, unhang(1), core.Restart{Node: 1}, core.Campaign{Node: 1}, core.Ready{Node: 1}} {
+		_, err = w.C.Do(e)
+		require.NoError(t, err)
+	}
+}
+
+func TestClonesShareAQueueOfWritesWithoutAffectingEachOther(t *testing.T) {
+	t.Parallel()
+	w := ledWorld(t, 3, with(async))
+	w.Do(hang(1))
+	for range 5 { // The array then has room for more.
+		w.Propose(1, "set x 1")
+		w.Do(core.Ready{Node: 1})
+	}
+	clone, err := w.C.Clone()
+	require.NoError(t, err)
+	writes := func(c *core.Cluster) []*core.Operation { appends, _ := c.Nodes()[0].Pending(); return appends }
+	require.Same(t, &writes(w.C)[0], &writes(clone)[0])
+
+	w.Propose(1, "set x 2")
+	w.Do(core.Ready{Node: 1})
+	want := slices.Clone(writes(w.C))
+	for _, events := range [][]core.Event{
+		{core.Propose{Node: 1, Request: "set x 3"}, core.Ready{Node: 1}},
+		{unhang(1), core.Crash{Node: 1, How: core.CrashTorn}},
+	} {
+		other, err := clone.Clone()
+		require.NoError(t, err)
+		for _, e := range events {
+			_, err = other.Do(e)
+			require.NoError(t, err)
+		}
+		require.True(t, slices.Equal(want, writes(w.C)), "%v", events)
+	}
+}

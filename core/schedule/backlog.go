@@ -9,7 +9,7 @@ import (
 // BacklogMax is the number of messages that can wait for a frozen node, and the number of writes that can wait for a
 // disk that hangs. Like a socket with a full buffer, the node then loses further messages. Otherwise they would fill the
 // network and stop the healthy nodes, and each event would take longer than the one before. All backlogs together leave
-// half of the network free.
+// half of the network free. A leader's own entries arrive in no such message, so only core.InFlightMax limits them.
 const BacklogMax = core.InFlightMax / 2 / core.NodesMax
 
 // backlogs counts the messages that wait for each frozen node, by NodeID.
