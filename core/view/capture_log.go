@@ -11,7 +11,8 @@ import (
 
 // A log can be long, but most events change only its end. So a frame reuses the unchanged entries of the previous
 // frame. As long as a disk's memstore.Lineage stays the same, its log has only grown, so the entries that were read
-// from it need no comparison. All other entries are compared one by one.
+// from it need no comparison. Neither do the unsaved entries while the disk stands still and raft only appends to
+// them. All other entries are compared one by one.
 
 // captureLog captures a node's log. previous may be a log of any other frame, because
 // captureLog checks which of its entries are unchanged. If inPlace is set, the new log may
@@ -32,14 +33,21 @@ func captureLog(n *core.Node, previous *Log, inPlace bool) Log {
 		end, unsaved = last.Index+1, nil
 	}
 	end = max(end, purged.Index+1)
-	log.fromDisk = end - 1
+	log.fromDisk, log.diskEnd = end-1, last.Index
+	if len(unsaved) > 0 {
+		log.unsaved = unsaved[:0]
+	}
+	total := int(log.fromDisk-purged.Index) + len(unsaved)
 
 	unchanged := 0 // number of leading entries of previous that are unchanged
 	if previous.lineage == log.lineage && previous.Compacted == purged {
 		unchanged = int(min(previous.fromDisk, log.fromDisk) - purged.Index)
+		if log.hasSameUnsaved(previous) && total >= len(previous.Entries) {
+			unchanged, unsaved = len(previous.Entries), unsaved[len(previous.Entries)-unchanged:]
+		}
 	}
 	runs := previous.runs
-	list := newEntryBuilder(previous, purged.Index, unchanged, int(log.fromDisk-purged.Index)+len(unsaved))
+	list := newEntryBuilder(previous, purged.Index, unchanged, total)
 	list.exclusive = list.exclusive || inPlace
 	for _, e := range readEntries(disk, purged.Index+core.Index(unchanged)+1, end) {
 		list.add(e, true)
@@ -50,6 +58,15 @@ func captureLog(n *core.Node, previous *Log, inPlace bool) Log {
 	log.Entries = list.result()
 	log.runs = extendTermRuns(runs, unchanged, log.Entries)
 	return log
+}
+
+// hasSameUnsaved reports whether the disk has written nothing since another log was captured, and raft's unsaved entries
+// begin at the same address. raft never overwrites their array.
+func (l Log) hasSameUnsaved(other *Log) bool {
+	if l.unsaved == nil || other.unsaved == nil {
+		return false
+	}
+	return l.diskEnd == other.diskEnd && &l.unsaved[:1][0] == &other.unsaved[:1][0]
 }
 
 // captureRaftLog captures the log that raft uses after it has accepted a snapshot that is not on disk yet.
