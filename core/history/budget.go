@@ -33,6 +33,8 @@ const (
 	// Below this size and this number of events, a history can't have taken much memory. Some events have no size.
 	heapCheckFrom       = 1_000_000
 	heapCheckFromEvents = 10_000
+	// heapCheckEvery is the cost between two checks: at most 100 events. A check takes a tenth as long as an event.
+	heapCheckEvery = 100 * effectCost
 	// heapBlameFrom is the size from which a full heap stops a run without a budget. A smaller one is more likely a
 	// test in a program that uses the memory for something else.
 	heapBlameFrom = 100_000_000
@@ -94,7 +96,12 @@ func (h *History) watchesHeap() bool {
 // freeMemory collects the garbage if the heap is at its limit, and drops the large checkpoints if that isn't enough. The
 // small ones save memory: without them, a replay would copy every entry again, while the events' notes hold the first copies.
 func (h *History) freeMemory() {
-	if h.watchesHeap() && h.heap.Check() {
+	effort := h.cost + effectCost*int64(h.work)
+	if effort < h.heapCheckAt || !h.watchesHeap() {
+		return
+	}
+	h.heapCheckAt = effort + heapCheckEvery
+	if h.heap.Check() {
 		maps.DeleteFunc(h.checkpoints, func(_ EventID, c checkpoint) bool { return c.cluster.CloneBytes() > smallCheckpointBytes })
 	}
 }

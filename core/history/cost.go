@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/schedule"
 	"glassraft/fsm"
 )
 
@@ -25,11 +26,14 @@ const (
 func (h *History) ReplayCost() int64 { return h.cost }
 
 // chargeEvent adds the cost of the current event.
-func (h *History) chargeEvent() {
+func (h *History) chargeEvent(e core.Event) {
 	h.cost += int64(len(h.cluster.InFlight()))
-	for _, n := range h.cluster.Nodes() {
-		appends, applies := n.Pending()
-		h.cost += int64(len(appends) + len(applies))
+	// Routine work uses only the ends of the nodes' queues, unless a driver has a bug.
+	if !schedule.IsRoutine(e) || !h.cluster.IsSound() {
+		for _, n := range h.cluster.Nodes() {
+			appends, applies := n.Pending()
+			h.cost += int64(len(appends) + len(applies))
+		}
 	}
 	for _, fx := range h.effects {
 		h.cost += int64(effectCost + h.costOfData(fx))
