@@ -18,6 +18,7 @@ type Moment struct {
 
 	id          history.EventID
 	fingerprint core.Fingerprint // detects that a rollback has reused id for another event
+	copied      int              // Moments.copied when the moment was added
 
 	diagnoses []majority.Diagnosis // after the event, if it is a stop
 }
@@ -39,17 +40,39 @@ func (m *Moment) message() *view.Message {
 type Moments struct {
 	ring [128]*Moment
 	next int
+	// copied counts the log entries in the first frame after each jump. Only neighbouring frames share their logs.
+	copied int
 }
+
+// The cache holds up to copiedMax log entries from before the latest jump, or those of jumpsMin jumps if that is more.
+const copiedMax, jumpsMin = 20_000, 4
 
 // Add caches and returns the moment of a history's current event, given the frames before and after it.
 func (c *Moments) Add(h *history.History, before, after *view.Frame) *Moment {
 	at := h.At()
-	m := &Moment{h.Event(at), slices.Clone(h.Effects()), before, after, at, h.Fingerprint(at), nil}
+	if latest := c.ring[(c.next+len(c.ring)-1)%len(c.ring)]; latest == nil || latest.id != h.Parent(at) {
+		c.makeRoomFor(after)
+	}
+	m := &Moment{h.Event(at), slices.Clone(h.Effects()), before, after, at, h.Fingerprint(at), c.copied, nil}
 	if stop.IsAt(h, at) {
 		m.diagnoses = majority.Diagnose(h.Cluster())
 	}
 	c.ring[c.next], c.next = m, (c.next+1)%len(c.ring)
 	return m
+}
+
+// makeRoomFor drops the oldest moments if a frame with its own copy of the logs would make the cache too large.
+func (c *Moments) makeRoomFor(f *view.Frame) {
+	entries := 0
+	for i := range f.Nodes {
+		entries += len(f.Nodes[i].Log.Entries)
+	}
+	c.copied += entries
+	for i, m := range c.ring {
+		if m != nil && c.copied-m.copied > max(copiedMax, jumpsMin*entries) {
+			c.ring[i] = nil
+		}
+	}
 }
 
 // load returns the moments of some events of the branch. It may move the history, and then moves it back.
