@@ -217,3 +217,44 @@ func TestRecaptureDoesNotCopyTheLog(t *testing.T) {
 	}
 	require.Less(t, bytes(5000), 2*bytes(50)+1000)
 }
+
+// Frames share a queue of writes and the unsaved entries, so they must notice when a branch has others.
+func TestCaptureAfterWhileADiskHangs(t *testing.T) {
+	t.Parallel()
+	config := core.Defaults()
+	config.Options.AsyncStorageWrites = true
+	w := coretest.New(t, config)
+	w.AddVoters(3)
+	w.Elect(1)
+	w.Settle()
+	var frames []shown
+	do := func(c *core.Cluster, events ...core.Event) {
+		for _, e := range events {
+			_, err := c.Do(e)
+			require.NoError(t, err)
+			want := asText(t, view.Capture(c))
+			latest := view.Capture(c)
+			for _, earlier := range frames {
+				latest = view.CaptureAfter(earlier.frame, c)
+				require.Equal(t, want, asText(t, latest), "%v after event %d", e, earlier.frame.Event)
+			}
+			frames = append(frames, shown{latest, want})
+		}
+	}
+	write := func(c *core.Cluster, values ...string) {
+		for _, value := range values {
+			do(c, core.Propose{Node: 1, Request: "set x " + value}, core.Ready{Node: 1})
+		}
+	}
+	write(w.C, "a")
+	do(w.C, core.SetDisk{Node: 1, Speed: core.Hangs})
+	write(w.C, "b", "c", "d", "e")
+	other, err := w.C.Clone()
+	require.NoError(t, err)
+	write(w.C, "f", "g")
+	write(other, "h", "g")
+	do(other, core.SetDisk{Node: 1, Speed: 1000}, core.AppendThread{Node: 1}, core.AppendThread{Node: 1})
+	for _, f := range frames {
+		require.Equal(t, f.was, asText(t, f.frame))
+	}
+}
