@@ -37,6 +37,7 @@ type leadership struct {
 	firstLoss     Cause  // what loss was at the time lostAt
 	lacksMajority bool   // no node can reach a majority of its voters
 	isHeard       bool   // the leader doesn't work, but its heartbeats still keep the followers from timing out
+	isPlanned     bool   // the leader stopped working because it began to hand over
 	isOrdered     bool   // the successor in a handover has campaigned on the leader's order
 
 	// These are the latest that have ended.
@@ -70,11 +71,12 @@ func (l *leadership) observe(c *core.Cluster, e core.Event, effects core.Effects
 		l.loss = holdUp{Cause: Cause{Kind: NoLeader}}
 		return
 	}
+	n := c.Nodes()[l.leader-1]
 	if l.works {
 		l.works, l.lostAt, l.loss = false, c.Now(), holdUp{}
+		_, l.isPlanned = n.Transferee()
 	}
 	// Once the followers have begun to time out, nothing that happens to the old leader is a new cause.
-	n := c.Nodes()[l.leader-1]
 	stillLeads := n.IsLeader() && !n.Frozen() && n.State().Term == l.term && ledger.ReachOf(c, n, true).MovedOn == 0
 	fallsSilent := l.isHeard && (!n.Up() || n.Frozen())
 	isSimultaneous := c.Now() == l.lostAt && !schedule.IsRoutine(e)
