@@ -1,13 +1,17 @@
 // fold.js makes the text and the decision card fit into the column of words. It adds one class after the other until they do, and
 // the style sheets say what each hides: the previous text and the move that the button also names, all checks but one, then that one, and then the lists of voters. Whatever is left scrolls.
 // In a presentation, the sentence may have a box of its own, and nobody can scroll. There, it gets smaller type until it fits.
+// A presented headline keeps to three lines, and its other sentences join the text below it.
 // A presented lesson starts each step in enlarged type, and gives that up before it hides any part of the card.
 
+import { markNames } from "./names.js";
 import { updateReadOn } from "./read-on.js";
 
 const steps = ["snug", "tight", "tightest", "crammed"];
 const sentenceSteps = ["wordy", "wordiest"];
 const enlargements = [1.32, 1.24, 1.16, 1.08, 1]; // At 1280 x 720, these give 24 px down to 18 px.
+const headlineLinesMax = 3;
+const sentenceEnd = /[.?] |[。？]/g;
 
 /** @type {HTMLElement | null} */
 const words = document.querySelector(".say");
@@ -48,6 +52,45 @@ const fitLesson = (column) => {
   }
 };
 
+/**
+ * Returns a range for each sentence of an element but the first, from its start to the end of the element.
+ * @param {Element} element
+ */
+const tailsOf = (element) => {
+  const tails = [];
+  const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+  for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
+    for (const end of (text.textContent ?? "").matchAll(sentenceEnd)) {
+      const tail = new Range();
+      tail.selectNodeContents(element);
+      tail.setStart(text, end.index + end[0].length);
+      tails.push(tail);
+    }
+  }
+  return tails.filter((tail) => tail.toString() !== "");
+};
+
+/**
+ * Sets the last sentences of a presented headline as ordinary text, until the others fit into headlineLinesMax.
+ * @param {Element} headline
+ * @param {boolean} isPresented
+ */
+const shortenHeadline = (headline, isPresented) => {
+  const isTooLong = () => {
+    const height = headline.clientHeight - (headline.querySelector(".rest")?.clientHeight ?? 0);
+    return height > (headlineLinesMax + 0.5) * parseFloat(getComputedStyle(headline).lineHeight);
+  };
+  if (headline.querySelector(".rest") !== null) {
+    markNames(headline); // It rebuilds the headline from its text.
+  }
+  for (let kept = isPresented ? tailsOf(headline).length : 0; kept > 0 && isTooLong(); kept--) {
+    markNames(headline);
+    const rest = Object.assign(document.createElement("span"), { className: "rest" });
+    rest.append(tailsOf(headline)[kept - 1].extractContents());
+    headline.append(rest);
+  }
+};
+
 const fold = () => {
   if (words === null) {
     return;
@@ -56,6 +99,11 @@ const fold = () => {
     words.classList.remove(...steps, ...sentenceSteps);
   }
   const isPresented = document.body.hasAttribute("data-present");
+  const headline = words.querySelector(".headline .subject");
+  if (headline !== null) {
+    shortenHeadline(headline, isPresented);
+    changes.takeRecords(); // These changes are no reason to fold again.
+  }
   if (isPresented) {
     addWhile(words, sentenceSteps, () => overflows(words.querySelector(".headline")));
   }
