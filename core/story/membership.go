@@ -87,7 +87,7 @@ func (n *Narrator) tellMembership(fx core.MembershipChanged) {
 	if len(before.Voters) == 0 {
 		before = n.node(fx.Node).Formed()
 	}
-	item := Item{Text: "The membership changed", Cause: votersText(m.Voters)}
+	item := Item{Text: "The membership changed", Cause: votersText(m.Voters), Change: &Reconfiguration{before, m}}
 	switch {
 	case m.Joint():
 		item.Text, item.Cause = "A joint configuration began", jointMajorityText(m)

@@ -103,7 +103,7 @@ func writeRing(d *strings.Builder, at stage.Pixel) {
 // labelMarks labels the latest cross, to show what such marks mean, and the slowest retry.
 func labelMarks(b *ui.Builder, h *history.History, a stripAxis, record availability.Record) {
 	const key = laneKey + ".notes"
-	retry := slowestRetry(record)
+	retry := record.NotableRetry()
 	b.AddGroup(key, [3]any{a, record.Total().Failures, retry}, func() {
 		addLayer(b, key)
 		var failure availability.Request
@@ -134,22 +134,6 @@ func labelMarks(b *ui.Builder, h *history.History, a stripAxis, record availabil
 			}
 		}
 	})
-}
-
-// slowestRetry returns the latency of the slowest retry since the latest outage, which the headline also gives. If none
-// is slow enough for a label, it tries the earlier outages, and finally returns 0.
-func slowestRetry(record availability.Record) core.Time {
-	const latencyMin = 300 * core.Millisecond // A lower label would cover the usual answers.
-	slowest := record.Total().SlowestRetried
-	if slowest < latencyMin {
-		return 0
-	}
-	for o := range record.Outages(0) {
-		if since := record.Since(o.Event).SlowestRetried; since >= latencyMin {
-			return since
-		}
-	}
-	return slowest
 }
 
 // drawKey says what a hollow dot means, at the right end of the title's row. It returns where the key begins.
