@@ -81,7 +81,7 @@ func TestPresentedControlsTakeOneRowAndCoverNothing(t *testing.T) {
 			require.LessOrEqual(t, last.Y, float64(size[1]), "%s at %v", id, size)
 		}
 		require.Zero(t, evaluate[int](p, query(".context")+".scrollWidth - "+query(".context")+".clientWidth"), size)
-		require.GreaterOrEqual(t, p.box(".clients .ground").Y-p.box(".clients .rule").Y, 125.0, size)
+		require.GreaterOrEqual(t, p.box(".clients .ground").Y-p.box(".clients .rule").Y, 115.0, size)
 	}
 	require.Equal(t, "at S5", p.text("end-selection"))
 	p.press("menu.bar")

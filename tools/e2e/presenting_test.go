@@ -55,6 +55,21 @@ func TestPresentingHidesAndEnlarges(t *testing.T) {
 	}
 }
 
+// The tests of legibility in wasm/picture/table/draw assume these sizes.
+func TestThePresentedControlsLeaveThePictureItsRoom(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.callText("load", ledCluster)
+	p.blur()
+	p.key("P")
+	for window, picture := range map[[2]int64][2]float64{{1280, 720}: {947, 671}, {1024, 768}: {1024, 495}} {
+		p.Resize(t, window[0], window[1], false)
+		p.waitForLayout()
+		stage := p.box(".stage")
+		require.InDeltaSlice(t, picture[:], []float64{stage.Width, stage.Height}, 1, window)
+	}
+}
+
 // presentLesson opens a step of a lesson on a small projector.
 func presentLesson(t *testing.T, step string) *page {
 	t.Helper()

@@ -92,9 +92,27 @@ func measureLesson(t *testing.T, name string, visit func(m *app.Model, step int)
 	return steps
 }
 
-// legibilityOf18 returns what measureLesson found in release 1.8, by lesson.
-func legibilityOf18(t *testing.T) map[string][]legibility {
-	text, err := os.ReadFile("testdata/legibility-1.8.txt")
+// measureFreePlay returns the legibility after each command of a presented run: some writes, a repair and a snapshot.
+func measureFreePlay(t *testing.T, nodes int, window, picture stage.Size) (steps []legibility) {
+	m := logsAfter(t, nodes, "")
+	presentAt720(t, m, picture)
+	pagetest.Send(t, m, app.Resize{Root: ui.RootMain, Size: window})
+	for _, command := range []string{
+		"propose 1 set x 2", "partition 1", "propose 1 set x 3", "campaign 2", "propose 2 set y 4", "heal",
+		"propose 2 set y 5", "crash 3", "propose 2 set y 6", "snapshot 2", "restart 3", "propose 2 set y 7",
+	} {
+		require.NoError(t, m.Do(command))
+		require.NoError(t, m.Do("stabilize"))
+		var l legibility
+		l.text, l.term, _ = readTexts(t, m)
+		steps = append(steps, l)
+	}
+	return steps
+}
+
+// legibilityOf18 returns what was measured in release 1.8, by the names in a file.
+func legibilityOf18(t *testing.T, file string) map[string][]legibility {
+	text, err := os.ReadFile("testdata/" + file)
 	require.NoError(t, err)
 	lessons := map[string][]legibility{}
 	for line := range strings.Lines(string(text)) {
@@ -115,7 +133,22 @@ func legibilityOf18(t *testing.T) map[string][]legibility {
 
 func TestEveryStepIsAsLegibleAsIn18(t *testing.T) {
 	t.Parallel()
-	lessons := legibilityOf18(t)
+	for name, was := range legibilityOf18(t, "legibility-1.8-free-play.txt") {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			var nodes int
+			var window stage.Size
+			_, err := fmt.Sscanf(name, "%d-nodes-at-%fx%f", &nodes, &window.Width, &window.Height)
+			require.NoError(t, err)
+			picture := map[float64]stage.Size{720: {Width: 947, Height: 671}, 768: {Width: 1024, Height: 495}}[window.Height]
+			for i, is := range measureFreePlay(t, nodes, window, picture) {
+				if is.text < was[i].text || is.term < was[i].term {
+					t.Errorf("step %d has %+v, and had %+v", i+1, is, was[i])
+				}
+			}
+		})
+	}
+	lessons := legibilityOf18(t, "legibility-1.8.txt")
 	for _, name := range suite.Sample(slices.Sorted(maps.Keys(lessons)), 12) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -176,7 +209,7 @@ func TestPresentedFreePlayIsAsLegibleAsIn18(t *testing.T) {
 	t.Parallel()
 	for nodes, was := range map[int]legibility{3: {text: 22.7, term: 27.6}, 5: {text: 19.7, term: 24}, 7: {text: 17.9, term: 21.7}, 9: {text: 19.7, term: 19.7}} {
 		m := logsAfter(t, nodes, "")
-		presentAt720(t, m, stage.Size{Width: 947, Height: 655})
+		presentAt720(t, m, stage.Size{Width: 947, Height: 671})
 		text, term, _ := readTexts(t, m)
 		require.GreaterOrEqual(t, text, was.text, nodes)
 		require.GreaterOrEqual(t, term, was.term, nodes)

@@ -144,7 +144,7 @@ func (c *canvas) drawPiece(parent, key string, box stage.Box, e ui.Entry) {
 func (c *canvas) drawDigit(parent, key string, box stage.Box, e ui.Entry) {
 	c.drawPiece(parent, key, box, e)
 	term := strconv.FormatUint(uint64(e.Term), 10)
-	size := min(16, max(c.EntryHeight*0.7, 12), (box.Right-box.Left+1)/stage.TextWidth(term, 1))
+	size := min(17, max(c.EntryHeight*0.7, 12), (box.Right-box.Left+1)/stage.TextWidth(term, 1))
 	if c.Lines > 0 && size >= 12 {
 		c.Label(key, key+".digit", term, baseline(box.Centre().X, box.Centre().Y, size), size, "term")
 	}

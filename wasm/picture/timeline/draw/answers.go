@@ -116,7 +116,9 @@ func labelMarks(b *ui.Builder, h *history.History, a stripAxis, record availabil
 		var taken stage.Box
 		add := func(name string, text say.Text, box stage.Box) {
 			if !box.Overlaps(taken) {
-				b.Text(key, key+name, "svg:text", text, "class", "note", "x", ui.Coord(box.Left), "y", ui.Coord(box.Bottom))
+				b.Add(key, key+name+".plate", "svg:rect", "class", "plate", "x", ui.Coord(box.Left-1), "y", ui.Coord(box.Top),
+					"width", ui.Coord(box.Right-box.Left+2), "height", ui.Coord(laneFontSize+4), "rx", "3")
+				b.Text(key, key+name, "svg:text", text, "x", ui.Coord(box.Left), "y", ui.Coord(box.Bottom))
 				taken = box
 			}
 		}

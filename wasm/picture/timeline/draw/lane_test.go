@@ -301,7 +301,7 @@ func TestNoLineRunsThroughALabelOfTheLane(t *testing.T) {
 		keys = append(keys, e.Key)
 	}
 	for _, line := range []string{"strip.cursor", "strip.actions.guides"} {
-		require.Less(t, slices.Index(keys, line), slices.Index(keys, "strip.clients.notes.retry"), "the label's halo hides %s", line)
+		require.Less(t, slices.Index(keys, line), slices.Index(keys, "strip.clients.notes.retry.plate"), "the label's plate hides %s", line)
 	}
 	requireClear := func(labels []vdom.Element) {
 		cursor, _ := scenetest.RequireTestID(t, m, "strip-cursor")
