@@ -13,7 +13,7 @@ type timingPair [2][]timing
 
 // compare measures two pages alternately, so that other load affects both equally, and prints their times side by side.
 func compare(allocator context.Context, before, now string, chosen []measurement, turns int) error {
-	fmt.Printf("Medians of %d turns, in ms. A ratio below 1 means that the page is faster now.\n", turns)
+	fmt.Printf("Medians of %d turns, in ms unless stated. A ratio below 1 means that the page is better now.\n", turns)
 	fmt.Printf("%-52s %8s %8s  ratio (lowest to highest)\n", "", "before", "now")
 	urls := [...]string{before, now}
 	for _, m := range chosen {

@@ -6,6 +6,7 @@
 //	go run ./tools/bench/web -only "25 nodes"
 //	go run ./tools/bench/web -only link
 //	go run ./tools/bench/web -only clients
+//	go run ./tools/bench/web -only Share
 //	go run ./tools/bench/web -against HEAD~3
 //
 // It only prints numbers, because they differ between machines; nothing here is a test.

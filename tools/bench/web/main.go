@@ -119,6 +119,11 @@ func measure(allocator context.Context, url string, m measurement) (result, erro
 	if _, err := evaluate(tab, "await glassraft.ready; glassraft.pause(); stepBy('events'); "+m.setup); err != nil {
 		return result{}, err
 	}
+	if m.reloads {
+		if err := chromedp.Do(tab, chromedp.Reload()); err != nil {
+			return result{}, err
+		}
+	}
 	return evaluate(tab, m.script)
 }
 

@@ -8,6 +8,7 @@ type measurement struct {
 	// If duringLoad is true, the script starts while the page is still loading; otherwise
 	// once its API is ready, with the first cluster paused.
 	duringLoad       bool
+	reloads          bool   // the page is reloaded between the setup and the script
 	slowLink         string // the page opens at this address, on slowNetwork; "" for the home page on a fast one
 	skipInComparison bool   // omit with -against, because release 0.1 lacks the feature
 }
@@ -42,6 +43,13 @@ var measurements = []measurement{
 		}
 		return lines.join("\n");`},
 	{name: "steady clients", skipInComparison: true, script: steadyClientsJS},
+	{name: "Share after a minute of load", skipInComparison: true, setup: shareJS, reloads: true, script: `
+		await glassraft.ready;
+		const { events, ms } = JSON.parse(sessionStorage.shared);
+		while (glassraft.frame().total < events) await frame();
+		await shown();
+		const reload = performance.now();
+		return events + " events: Share " + ms.toFixed(0) + " ms, a reload " + reload.toFixed(0) + " ms, ratio " + (ms / reload).toFixed(2);`},
 	{name: "a jump in 10,000 events", script: `
 		glassraft.load(busy(5) + "add-clients 3 operations=1000000\n");
 		await until(10000, 60000);
@@ -62,7 +70,7 @@ var measurements = []measurement{
 		await until(100000, 110000);`, script: `
 		const times = [];
 		for (let i = 0; i < 100; i++) times.push(await painted(() => key("ArrowRight")));
-		return describeTimes("input to picture", times) + ", with " + megabytes().toFixed(0) + " MB of memory";`},
+		return describeTimes("input to picture", times) + ", with " + figure("memory, in MB", megabytes()) + " MB of memory";`},
 	{name: "Next in each view", skipInComparison: true, script: `
 		glassraft.load(busy(3) + "add-clients 1 operations=1000000\n");
 		stepBy("stops");

@@ -34,7 +34,7 @@ const shown = async () => {
 	await nextTask();
 };
 const at = (list, part) => [...list].sort((a, b) => a - b)[Math.min(list.length - 1, Math.floor(list.length * part))];
-// figure records a time for comparisons, and returns it as text.
+// figure records a number for comparisons, and returns it as text.
 const figures = [];
 const figure = (name, ms, digits = 0) => {
 	figures.push({ name, ms });
@@ -110,6 +110,14 @@ const scrubTo = (scrub, event) => {
 	scrub.dispatchEvent(new Event("input", { bubbles: true }));
 };
 const megabytes = () => watched.memory.buffer.byteLength / 1e6;
+// startClients loads five nodes with a config line, which may be empty, and presses Start clients.
+const startClients = async (config) => {
+	glassraft.load("glassraft 1\n" + config + "add-nodes 5 voters=(1,2,3,4,5)\nrun for 1s log-level=none\n");
+	stepBy("stops");
+	await shown();
+	document.querySelector('[data-act="start-clients"]').click();
+	glassraft.pause();
+};
 // until steps to the given event, for at most the given ms. It pauses between steps so that the page can draw.
 const until = async (events, ms) => {
 	const began = performance.now();
@@ -164,6 +172,18 @@ for (let i = 0; i < 3; i++) times.push(await painted(() => save.click()));
 return describeTimes("after " + glassraft.frame().total + " events", times) + ", with " + megabytes().toFixed(0) + " MB of memory";
 `
 
+// shareJS plays a minute under load, and leaves the time that Share then takes in sessionStorage.
+const shareJS = `
+await startClients("config async-storage-writes=true\n");
+for (let i = 0; i < 6; i++) await painted(() => glassraft.do("run for 10s log-level=none"));
+await sleep(2500); // Autosave catches up with these events.
+const events = glassraft.frame().total, began = performance.now();
+document.querySelector('[data-act="share"]').click();
+while (!document.querySelector('[data-testid="share-link"]')) await frame();
+await shown();
+sessionStorage.shared = JSON.stringify({ events, ms: performance.now() - began });
+`
+
 // steadyClientsJS plays five nodes after Start clients. It reports how fast simulated time passes, and what a frame
 // costs: the time from the start of the page's callback until the browser has laid out and painted the result.
 const steadyClientsJS = `
@@ -188,11 +208,7 @@ const playFiveSeconds = async (speed) => {
 	return { costs, text: pace.toFixed(2) + " times the clock, " + (1000 * costs.length / realMs).toFixed(0) + " frames a second" };
 };
 
-glassraft.load("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\nrun for 1s log-level=none\n");
-stepBy("stops");
-await shown();
-document.querySelector('[data-act="start-clients"]').click();
-glassraft.pause();
+await startClients("");
 const lines = [], medians = [];
 for (const events of [10000, 100000]) {
 	while (glassraft.frame().total < events) {
