@@ -126,6 +126,7 @@ func TestCommonSlipsInALessonComeWithTheirCure(t *testing.T) {
 	t.Parallel()
 	for text, cure := range map[string]string{
 		"say It is\nnow over.":                    "if this line continues the text above, indent it",
+		"say It is\n# Is it?\n  now over.":        "indent the comment above too",
 		"ask Who?\n  + a\n  - b\nwhy So.":         "indent it",
 		"ask Who?\n- a\n+ b":                      "indent every line below the question",
 		"ask Who?\n  - a\n  - b":                  "begin the right one with +",
