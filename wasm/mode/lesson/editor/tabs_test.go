@@ -292,3 +292,13 @@ func TestALaterVersionOfADraftOfRelease17IsFound(t *testing.T) {
 	y.Act(action.OpenSavedRun, x.Run)
 	require.Contains(t, shareWords(y), "without your later changes")
 }
+
+func TestADraftFollowsAnotherTabAfterTheClockWasSetBack(t *testing.T) {
+	t.Parallel()
+	x := writing(t, pagetest.NewBrowser(), firstVersion)
+	x.Browser.NowMs -= 60_000
+	reviseElsewhere(t, x.Browser, secondVersion)
+	x.Browser.Notify()
+	require.Equal(t, secondVersion, x.Editor.Text)
+	require.Equal(t, []string{secondVersion}, textsOf(x))
+}
