@@ -7,13 +7,13 @@ func TestEmbedScriptAnswersAndInformsItsParent(t *testing.T) {
 	runModuleTests(t, `
 		const [ready, changes, page] = [Promise.withResolvers(), new EventTarget(), document.implementation.createHTMLDocument()];
 		const parent = { postMessage: ({ glassraft, ...message }) => log(...Object.values(message).flatMap((value) => (value instanceof Object ? Object.values(value) : value))) };
-		let challenge = null, linkError = "";
+		let challenge = null, linkError = "", playing = false;
 		const move = (fields) => (challenge = { name: "", title: "C", code: "c", moves: 1, solved: false, result: "r", link: "k", ...fields }, fire(changes, "challenge"));
 		let lesson = { name: "l", title: "T", step: 1, steps: 2, ended: false };
 		const start = (fakes) => (load("embed.js", {
 			parent, location: { hash: "" }, document: page, setInterval: () => "timer", clearInterval: spy("stop"),
 			glassraft: {
-				ready: ready.promise, lesson: () => lesson, challenge: () => challenge, linkError: () => linkError,
+				ready: ready.promise, lesson: () => lesson, challenge: () => challenge, linkError: () => linkError, frame: () => ({ playing }),
 				on: (type, listener) => changes.addEventListener(type, () => listener(type === "lesson" ? lesson : challenge)),
 				...Object.fromEntries(["step", "back", "lessonNext", "lessonAdvance", "lessonBack", "play", "pause"].map((name) => [name, spy(name + "()")])),
 			},
@@ -32,6 +32,11 @@ func TestEmbedScriptAnswersAndInformsItsParent(t *testing.T) {
 			"loading | arrives | stop timer | ready l T 1 2 false | play() | 7 l T 1 2 false",
 		},
 		{"calls in a lesson", `await started(); await call("next", "back")`, "lessonNext() | 7 l T 1 2 false | lessonBack() | 7 l T 1 2 false"},
+		{
+			"next answers when its playback ends", `playing = true; await started(); await call("next"); log("arrives"); await change({ step: 2 })`,
+			"lessonNext() | arrives | step l T 2 2 false | 7 l T 2 2 false",
+		},
+		{"another call ends the wait", `playing = true; await started(); await call("next", "pause")`, "lessonNext() | pause() | 7 l T 1 2 false | 7 l T 1 2 false"},
 		{"a call that plays tries", `await started(); await call("advance")`, "lessonAdvance() | 7 l T 1 2 false"},
 		{"the end", `lesson.ended = true; await started(); await call("next", "advance")`, "7 l T 1 2 true | 7 l T 1 2 true"},
 		{

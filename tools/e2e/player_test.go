@@ -294,3 +294,12 @@ func TestSlowALongLessonLeavesTheKeysToThePageAroundIt(t *testing.T) {
 	p.WaitUntil(t, `!!player.shadowRoot?.querySelector("iframe")?.contentDocument?.querySelector("dialog.running-script[open]")`)
 	require.True(t, evaluate[bool](p, "document.activeElement === document.body"))
 }
+
+func TestSlowEachCallOfNextReachesTheNextStepWithMotion(t *testing.T) {
+	t.Parallel()
+	p := newHostPage(t, nil, `<script type="module" src="glassraft-player/player.js"></script><glassraft-player lesson="who-may-lead"></glassraft-player>`+eventRecorder)
+	p.EmulateMedia(t, "prefers-reduced-motion", "no-preference")
+	p.Navigate(t, p.URL)
+	p.WaitUntil(t, `heard.at(-1) === "ready 1"`)
+	require.Equal(t, []int{2, 3, 4}, evaluate[[]int](p, `(async () => [await player.next(), await player.next(), await player.next()].map((place) => place.step))()`))
+}

@@ -41,7 +41,7 @@ func (m *Model) lessonActions() []action.Action {
 		{ // for the JavaScript API: makes the reader's moves instead of waiting for them
 			ID: action.LessonNext, Help: "Go to the next step, and make the moves on the way",
 			Enabled: m.hasMore,
-			Do:      action.NoArg(m.pressNext),
+			Do:      action.NoArg(m.Next),
 		},
 		{ // for the JavaScript API, when the lesson is embedded in a slide deck
 			ID: action.LessonAdvance, Help: "Go to the next step, or to the next option of a try",

@@ -167,19 +167,27 @@ func TestALatePressSkipsNothing(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, m.Update(app.Start{Window: browser.Window{Clock: func() int64 { return now }}}))
 	require.NoError(t, m.Update(app.FileOpened{Name: "own.txt", Content: []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay One.\ncampaign 1\nstabilize\nsay Two.\npropose 1 set x 1\nstabilize\nsay Three.\n")}))
-	pagetest.Press(t, m, action.LessonNext)
+	pagetest.Press(t, m, action.LessonAdvance)
 	require.True(t, m.Lessons.Playback().Active())
 	for range 600 {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 20}))
 	}
 	require.False(t, m.Lessons.Playback().Active())
 	now += 100
-	pagetest.Press(t, m, action.LessonNext)
+	pagetest.Press(t, m, action.LessonAdvance)
 	require.False(t, m.Lessons.Playback().Active())
 	require.Equal(t, 2, m.Lessons.Player().Step())
 	now += 1000
-	pagetest.Press(t, m, action.LessonNext)
+	pagetest.Press(t, m, action.LessonAdvance)
 	require.True(t, m.Lessons.Playback().Active())
+}
+
+func TestChoosingAPartClosesTheContents(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Opened(t, pagetest.QuizLesson)
+	pagetest.Act(t, m, action.ShowTab, panels.TabParts)
+	pagetest.Act(t, m, action.LessonGoTo, "2")
+	require.Equal(t, panels.TabLesson, m.Panels.Tab)
 }
 
 // If the reader does not answer a question, the right answer still appears.
