@@ -153,10 +153,10 @@ func drawKey(b *ui.Builder, a stripAxis) (left float64) {
 	return x - 4*markRadius
 }
 
-// noteBeside returns the box for a label on the right of a mark, or under it if there is no room. Its bottom is the
-// baseline.
+// noteBeside returns the box for a label on the right of a mark and above it, which leaves the quicker marks in view.
+// If there is no room, it stands under the mark. Its bottom is the baseline.
 func (a stripAxis) noteBeside(mark stage.Pixel, text say.Text) stage.Box {
-	left, baseline := mark.X+7, max(mark.Y+4, laneTop+7)
+	left, baseline := mark.X+5, max(mark.Y-7, laneTop+7)
 	right := left + stage.TextWidth(say.Shown(text), laneFontSize)
 	if right > a.size.Width {
 		return a.noteUnder(mark, text)
