@@ -13,9 +13,9 @@
 // unless you have called [Cluster.ExpectViolation] or [Cluster.ExpectPanic]. The test also fails if a step does. A step
 // is a call that acts on the cluster, such as Write, Crash or Play.
 //
-// A test that tested less than it asks for fails too: if a request is malformed, if your state machine rejects every
-// request, or if Machine.Model can't judge an answer. To send a bad request on purpose, state its response with
-// Play("expect S1.answer != ok").
+// So that a test can't pass without checking anything, it also fails if a request is malformed, if your state machine
+// rejects every request, or if Machine.Model can't check a response. To send a bad request on purpose, state its
+// response with Play("expect S1.answer != ok").
 //
 // A failed test prints each node's state, the last notable events, and a link that opens the run in the web app, at
 // the moment when the test first failed.

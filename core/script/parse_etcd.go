@@ -72,8 +72,9 @@ func missingEtcdSettings(words, legal []string) (missing []string) {
 	if link.LatencyMin <= link.LatencyMax {
 		return missing
 	}
-	// If the words set only one latency, and it conflicts with etcd's other one, that one gives way. The maximum goes back
-	// to its default, or to the minimum if that is higher.
+	// The minimum latency is above the maximum. If the user set only one of them, adjust the other, which came from etcd's
+	// settings. A minimum drops to the user's maximum. A maximum rises to Glassraft's default, or to the user's minimum if
+	// that is higher.
 	for i, setting := range missing {
 		switch name, _, _ := strings.Cut(setting, "="); name {
 		case "latency-min-us":

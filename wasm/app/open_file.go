@@ -22,8 +22,8 @@ func (m *Model) openFile(name string, content []byte) error {
 	return m.Navigation.OpenFile(name, content)
 }
 
-// presentDraft presents the user's latest text if loadEdits finds it. If a draft has changes that the presented text
-// lacks, a notice says so.
+// presentDraft loads the user's latest edits, if there are any, so that the presentation includes them. It shows a
+// notice if a saved draft still has changes that aren't being presented.
 func (m *Model) presentDraft() error {
 	if err := m.loadEdits(); err != nil {
 		return err

@@ -1,6 +1,6 @@
-// Package guide holds hand-written knowledge about the source of etcd/raft (the library): which calls matter, which
-// line explains an event, what conditions mean, which rule of the Raft paper's Figure 2 a line implements, and where
-// Glassraft intervenes.
+// Package guide holds annotations for the source of etcd/raft (the library): which calls matter, which line explains an
+// event, what conditions mean, which rule of the Raft paper's Figure 2 a line implements, and where Glassraft
+// intervenes.
 //
 // It draws nothing. The Source tab and glassraft play -source both show its [Tree].
 //

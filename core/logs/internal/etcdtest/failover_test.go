@@ -94,9 +94,9 @@ func (c *cluster) failOver(timeout time.Duration) time.Duration {
 	return elected.Sub(killed)
 }
 
-// restartAll kills all members and starts them again. It returns the time from the mean moment at which they have created
-// their raft nodes, and with them their tickers, until one logs that it leads. That leaves out the time to load the process
-// and its data, which compare doesn't simulate.
+// restartAll kills all members, starts them again, and returns how long they take to elect a leader. A member's election
+// timer starts when it creates its raft node, so the time is measured from the average of those moments. That leaves out
+// the time to load the process and its data, which compare doesn't simulate.
 func (c *cluster) restartAll(time.Duration) time.Duration {
 	for _, m := range c.members {
 		m.kill()
