@@ -33,7 +33,8 @@ const (
 	// Below this size and this number of events, a history can't have taken much memory. Some events have no size.
 	heapCheckFrom       = 1_000_000
 	heapCheckFromEvents = 10_000
-	// heapCheckEvery is the cost between two checks: at most 100 events. A check takes a tenth as long as an event.
+	// heapCheckEvery is how far the cost grows between two checks of the heap, which takes at most 100 events. A check
+	// after every event would add a tenth to the time.
 	heapCheckEvery = 100 * effectCost
 	// heapBlameFrom is the size from which a full heap stops a run without a budget. A smaller one is more likely a
 	// test in a program that uses the memory for something else.

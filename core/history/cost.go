@@ -28,9 +28,10 @@ func (h *History) ReplayCost() int64 { return h.cost }
 // chargeEvent adds the cost of the current event.
 func (h *History) chargeEvent(e core.Event) {
 	h.cost += int64(len(h.cluster.InFlight()))
-	// Routine work uses only the ends of the nodes' queues, unless a driver has a bug.
-	if !schedule.IsRoutine(e) || !h.cluster.IsSound() {
-		for _, n := range h.cluster.Nodes() {
+	isRoutine := schedule.IsRoutine(e)
+	for _, n := range h.cluster.Nodes() {
+		// Routine work uses only the ends of a node's queues, unless its driver has a bug.
+		if !isRoutine || n.Options().Breaks != 0 {
 			appends, applies := n.Pending()
 			h.cost += int64(len(appends) + len(applies))
 		}

@@ -16,7 +16,7 @@ func TestAFullHistoryTakesNoNewEvent(t *testing.T) {
 	require.NoError(t, err)
 	_, err = h.Do(core.AddNodes{Count: 1, Voters: []core.NodeID{1}})
 	require.NoError(t, err)
-	h.tree = append(h.tree, slices.Repeat([]*treeNode{{}}, EventsMax-h.Len())...)
+	h.tree = append(h.tree, slices.Repeat([]*treeNode{emptyNode()}, EventsMax-h.Len())...)
 	fx, err := h.Do(core.Crash{Node: 1})
 	require.ErrorIs(t, err, core.ErrLimit)
 	require.EqualError(t, err, "the run is too large to continue, because it has 1000000 events")

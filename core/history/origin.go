@@ -45,10 +45,7 @@ func Scheduled(o schedule.Options, e core.Event) Origin {
 // Origin returns the origin with which an event was first done. It is zero for Start and unknown ids.
 func (h *History) Origin(id EventID) Origin {
 	n := h.node(id)
-	if n.schedule == nil {
-		return Origin{Actor: n.actor}
-	}
-	return Origin{n.actor, *n.schedule}
+	return Origin{n.actor, n.schedule}
 }
 
 // UserFaults returns the faults at the current position that aren't random ones, for schedule.Weather.Spares.
@@ -67,20 +64,13 @@ func (h *History) IsAction(id EventID) bool {
 	return !schedule.IsRoutine(n.event)
 }
 
-// shareSchedule returns the value of treeNode.schedule for an event after the current one. The settings rarely change,
-// so an event normally shares them with its parent.
-func (h *History) shareSchedule(o schedule.Options) *schedule.Options {
+// storedSchedule returns the part of the scheduler's settings that a history keeps.
+func storedSchedule(o schedule.Options) schedule.Options {
 	o.Weather.Spares, o.EndlessBacklogs = nil, false // A saved run has neither.
 	if o.Weather.Hostility == schedule.Calm {
 		o.Weather = schedule.Weather{}
 	}
-	if o == (schedule.Options{}) {
-		return nil
-	}
-	if earlier := h.tree[h.at].schedule; earlier != nil && *earlier == o {
-		return earlier
-	}
-	return new(o)
+	return o
 }
 
 // Acting is a history in which every new event has the same origin, for callers that only know the method Do.
