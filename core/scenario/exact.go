@@ -3,6 +3,7 @@ package scenario
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/check"
@@ -94,7 +95,7 @@ func Replay(file *script.File, newObserver func() core.Observer, watch func(*his
 func preparationOf(file *script.File) (history.Actor, int) {
 	for _, command := range file.Commands {
 		for actor, comment := range preparedComments {
-			if command.Comment == comment+"\n" {
+			if strings.Contains(command.Comment, comment) {
 				return actor, command.Line
 			}
 		}

@@ -9,10 +9,10 @@ import (
 
 // limitState records how near the run is to its limit.
 type limitState struct {
-	events    int                  // the length of the history at the latest check
-	warnedAt  history.EventID      // where the run paused for the warning, or history.Start
-	situation *situation.Situation // nil until the run is near its limit
-	isFull    bool
+	events   int                  // the length of the history at the latest check
+	warnedAt history.EventID      // where the run paused for the warning, or history.Start
+	near     *situation.Situation // the warning; nil until it is due
+	full     *situation.Situation // nil if there was room at the latest check
 }
 
 // watchLimit pauses the run when it first comes near its limit. Asking the history can take a garbage collection, so it
@@ -22,25 +22,32 @@ func (m *Model) watchLimit() {
 	if !m.isFreePlay() || l.events == h.Len() {
 		return
 	}
-	l.events = h.Len()
+	l.events, l.full = h.Len(), nil // A run that was short of memory may have room again.
 	if why := h.WhyFull(); why != "" {
-		l.situation, l.isFull = situation.AtLimit(h.Cluster(), why), true
+		l.full, m.idle = situation.AtLimit(h.Cluster(), why), idleState{}
 		m.Revision++
-	} else if l.warnedAt == history.Start && h.IsNearlyFull() {
-		l.situation, l.warnedAt = situation.NearLimit(h.Cluster()), h.At()
+	} else if l.near == nil && h.IsNearlyFull() {
+		l.near, l.warnedAt = situation.NearLimit(h.Cluster()), h.At()
 		m.Pause()
 		m.Revision++
 	}
 }
 
-// withLimit returns the situation to show instead of s, which may be nil, if the run is at or near its limit.
-func (m *Model) withLimit(s *situation.Situation) *situation.Situation {
-	h, l := m.history, &m.limit
-	switch {
-	case l.isFull && len(h.Children(h.At())) == 0, !l.isFull && h.At() == l.warnedAt && l.situation != nil && !m.IsPlaying():
-		return l.situation
-	case l.isFull && s != nil:
-		s.Moves = l.situation.Moves // Any other move would be refused.
+// limitSituation returns the situation that the run's limit causes at the current event, or nil.
+func (m *Model) limitSituation() *situation.Situation {
+	switch h, l := m.history, &m.limit; {
+	case l.full != nil && len(h.Children(h.At())) == 0:
+		return l.full
+	case l.full == nil && h.At() == l.warnedAt && !m.IsPlaying():
+		return l.near
+	}
+	return nil
+}
+
+// withPossibleMoves replaces the moves of a new situation if the run is full, because they would be refused.
+func (m *Model) withPossibleMoves(s *situation.Situation) *situation.Situation {
+	if m.limit.full != nil {
+		s.Moves = m.limit.full.Moves
 	}
 	return s
 }

@@ -15,7 +15,7 @@ import (
 // nearlyFullRun returns a page whose run has played under load until it paused by itself, and the run's budget.
 func nearlyFullRun(t *testing.T) (*app.Model, int64) {
 	t.Helper()
-	m := pagetest.Scripted(t, "config inflight=7\n"+pagetest.Three+"campaign 1\nstabilize\nadd-clients 4 timeout-us=700000\nrun for 1s\n")
+	m := pagetest.Scripted(t, "config inflight=7 latency-max-us=25000\n"+pagetest.Three+"campaign 1\nstabilize\nadd-clients 4 timeout-us=700000\nrun for 1s\n")
 	budget := 3 * m.Session.History().Size()
 	m.Session.History().SetBudget(budget)
 	require.NoError(t, playUntilPaused(t, m))
@@ -47,9 +47,13 @@ func TestFreePlayPausesOnceBeforeItsLimit(t *testing.T) {
 		require.Len(t, moves, 1, "every new event would be refused")
 		require.Equal(t, action.NewWithClients, moves[0].Action)
 	}
+
+	h.SetBudget(2 * budget) // as if memory had become free
+	pagetest.Act(t, m, action.Crash, "2")
+	require.NotContains(t, scenetest.Words(m, "headline."), "too large")
 }
 
-func TestARunAtItsLimitOffersTheSameClusterAgain(t *testing.T) {
+func TestARunNearItsLimitOffersTheSameClusterAgain(t *testing.T) {
 	t.Parallel()
 	m, _ := nearlyFullRun(t)
 	require.Contains(t, scenetest.Words(m, "headline."), "nearly")
@@ -57,7 +61,8 @@ func TestARunAtItsLimitOffersTheSameClusterAgain(t *testing.T) {
 	pagetest.Act(t, m, action.Suggestion, "0")
 	c := m.Session.History().Cluster()
 	require.Less(t, c.Events(), 100)
-	require.Equal(t, old.Options(), c.Options())
+	require.Equal(t, old.Config(), c.Config())
+	require.Len(t, c.Nodes(), 3)
 	require.Len(t, c.Clients(), 4)
 	require.Equal(t, old.Clients()[0].Options(), c.Clients()[3].Options())
 	require.NotContains(t, scenetest.Words(m, "headline."), "nearly")

@@ -117,10 +117,10 @@ func TestARunPlaysUntilItIsFull(t *testing.T) {
 		m := pagetest.Scripted(t, fiveWithLeader+"add-clients 5\n")
 		s, h := playAt(m, speed), m.Session.History()
 		h.SetBudget(h.Size() + 50_000)
-		err := playUntilPaused(t, m)
-		if err == nil { // It has paused for the warning.
-			err = playUntilPaused(t, m)
+		if speed == 100 { // At the higher speed, one frame passes both the warning and the limit.
+			require.NoError(t, playUntilPaused(t, m))
 		}
+		err := playUntilPaused(t, m)
 		require.ErrorIs(t, err, history.ErrFull)
 		require.NotEmpty(t, h.WhyFull(), "no event was rolled back")
 		require.Equal(t, []int{h.Len() - 1, h.Len()}, []int{s.Before.Event, s.Frame.Event})
