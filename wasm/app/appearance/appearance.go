@@ -84,7 +84,7 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "help"}) }),
 		},
 		{
-			ID: action.OpenTeachingGuide, Label: "Teaching guide", Help: "Goals and minutes for each lesson, questions to ask, and how to present and share",
+			ID: action.OpenTeachingGuide, Label: "Teaching guide", Help: "How to prepare a class, present and share",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "teaching"}) }),
 		},
