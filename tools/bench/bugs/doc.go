@@ -25,8 +25,9 @@
 // make find-bugs fails unless the search finds every bug of the sets that start with the line "required", and 90% of the other
 // bugs together. It also fails if any script is wrong. Nothing in the search may know a particular bug.
 //
-// The search has been tuned on these sets, so their results don't say how it does on new bugs. For that, write a new set without
-// looking at the search, and put its first score into docs/measurements.md before you change anything for it.
+// The search has been tuned on the three sets of safety bugs, so their results don't say how it does on new ones. It wasn't tuned
+// on the liveness set, but changes to it are tested with that set too. For a held-out score, write a new set without looking at
+// the search, and run it before you change anything for it.
 //
 // BUGS selects bugs by a regular expression for SET/NAME, and SCRIPTS keeps their scripts. The variable GLASSRAFT_BUG switches a
 // bug on in the program that was built. The tool itself also takes other limits, and flags for find:
