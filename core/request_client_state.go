@@ -26,11 +26,13 @@ type clientWaits struct {
 }
 
 // end notes that the current operation has ended.
-func (w *clientWaits) end(now Time, attempts int) {
+func (w *clientWaits) end(now Time, attempts int, outcome Outcome) {
 	const memory = 1000 * Millisecond
 	isSlow := now > w.lateAfter
-	// A single slow operation that ended at another node says nothing about that node.
-	if isSlow && (attempts == 1 || w.wasSlow) {
+	// After a retry, the client is drawn at the node that answered. It shouldn't seem to wait for that node just because an
+	// earlier attempt went to a faulty one, unless the previous operation was slow too.
+	isServedElsewhere := attempts > 1 && outcome == Answered && !w.wasSlow
+	if isSlow && !isServedElsewhere {
 		w.slowUntil = now + memory
 	}
 	if attempts > 1 {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
@@ -50,6 +51,7 @@ func clientMarks(m *app.Model, names ...string) map[string]string {
 type operation struct {
 	start, end core.Time
 	attempts   int
+	hasFailed  bool
 }
 
 // clientRecord works out the marks from the effects alone.
@@ -72,7 +74,7 @@ func (r clientRecord) observe(c *core.Cluster, effects core.Effects) {
 			}
 		case core.ClientDone:
 			list := r.operations[fx.Client]
-			list[len(list)-1].end = c.Now()
+			list[len(list)-1].end, list[len(list)-1].hasFailed = c.Now(), fx.Result.Outcome != core.Answered
 		}
 	}
 }
@@ -84,7 +86,7 @@ func (r clientRecord) marks(now, limitMs core.Time) map[string]string {
 		var waits, retried bool
 		for i, op := range list {
 			isRecent := op.end > 0 && now-op.end < 1000*core.Millisecond
-			waits = waits || op.end == 0 && now-op.start > limitMs*core.Millisecond || isRecent && isSlow(i) && (op.attempts == 1 || isSlow(i-1))
+			waits = waits || op.end == 0 && now-op.start > limitMs*core.Millisecond || isRecent && isSlow(i) && (op.attempts == 1 || op.hasFailed || isSlow(i-1))
 			retried = retried || isRecent && op.attempts > 1
 		}
 		mark := "client-mark; client %v at %v; "
@@ -135,6 +137,34 @@ func TestEachClientsMarkAgreesWithTheRecord(t *testing.T) {
 	require.Contains(t, seen, "waited over 100 ms")
 	require.Contains(t, seen, "waited over 30 ms")
 	require.Contains(t, seen, "had to retry")
+}
+
+func TestAClientsMarkAfterEachKindOfOperation(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		faults []string // one for each operation; NODE is the client's node
+		want   string
+	}{
+		"it gave up":              {[]string{"power-cut"}, "waited over 100 ms"},
+		"it was refused once":     {[]string{"crash NODE"}, "had to retry"},
+		"it was slow and moved":   {[]string{"pause NODE"}, "had to retry"},
+		"it was slow twice":       {[]string{"pause NODE", "pause NODE"}, "waited over 100 ms"},
+		"it was slow at its node": {[]string{"link latency-min-us=60000 latency-max-us=60000"}, "waited over 100 ms"},
+	} {
+		m := underLoad(t, "async-storage-writes=true", 1, 5, 1)
+		finishOperation := func() {
+			ended := func() int { total := m.Session.Story().Clients().Total(); return total.Answers + total.Failures }
+			for before := ended(); ended() == before; {
+				require.NoError(t, m.Do("run for 5ms"))
+			}
+		}
+		finishOperation()
+		for _, fault := range row.faults {
+			require.NoError(t, m.Do(strings.ReplaceAll(fault, "NODE", fmt.Sprint(uint64(m.Session.Frame.Clients[0].Node)))))
+			finishOperation()
+		}
+		assert.Contains(t, fmt.Sprint(clientMarks(m, "aria-label")), row.want, name)
+	}
 }
 
 // requireSteadyMarks runs the cluster for some seconds, and returns the marks, which must not change. A mark that stands out
