@@ -23,9 +23,7 @@ type scriptedRun struct {
 // play executes a plan in the simulator, and checks that the run ends with the given logs and no safety violation.
 func play(plan []reign, logs []Log, config core.Config, newObserver func() core.Observer) (*scriptedRun, error) {
 	// The plan needs reliable links and the options from optionsFor. The caller's settings are applied at the end.
-	chosenLink := config.Link
-	config.Link = core.BaseConfig().Link
-	options := optionsFor(plan, len(logs))
+	link, options := core.BaseConfig().Link, optionsFor(plan, len(logs))
 
 	h, err := history.New(config, newObserver)
 	if err != nil {
@@ -37,6 +35,9 @@ func play(plan []reign, logs []Log, config core.Config, newObserver func() core.
 	r.runner.SetActor(history.GivenLogs)
 	r.text.WriteString(script.Format(config, nil))
 	r.do("log-level none")
+	if link != config.Link {
+		r.do("%v", core.SetLink{Link: link})
+	}
 	nodes := core.AddNodes{Count: len(logs), Voters: everyone.ids()}
 	if options != config.Options {
 		nodes.Options = &options
@@ -52,8 +53,8 @@ func play(plan []reign, logs []Log, config core.Config, newObserver func() core.
 	r.comment("All nodes restart, so that nobody leads.")
 	r.do("power-cut")
 	r.connect(everyone)
-	if chosenLink != config.Link {
-		r.do("%v", core.SetLink{Link: chosenLink})
+	if link != config.Link {
+		r.do("%v", core.SetLink{Link: config.Link})
 	}
 	for _, id := range everyone.ids() {
 		r.do("restart %d%s", id, optionChanges(options, config.Options))
