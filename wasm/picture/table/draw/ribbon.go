@@ -122,7 +122,7 @@ func (r *row) drawRibbon(c *canvas, e *cell) string {
 func (r *row) framedIn(c *canvas, column table.Placed) (ranges []table.Column) {
 	for _, index := range c.explained {
 		_, isHeld := r.node.Log.At(index)
-		if !isHeld || !column.Has(index) || !r.outlines(c, index) && !r.isMentioned(c, column, index) {
+		if !isHeld || !column.Has(index) || !r.noteOutline(c, index) && !r.isMentioned(c, column, index) {
 			continue
 		}
 		if last := len(ranges) - 1; last >= 0 && ranges[last].Last+1 >= index {
@@ -212,8 +212,22 @@ func (r *row) describeRibbon(e *cell, held table.Column) say.Text {
 		terms,
 		state,
 		describeSkipped(r.missed, held),
-		ui.When(held.Has(r.conflict), "conflicts with the leader"),
+		r.describeUnsaved(held),
+		ui.When(r.conflict > 0 && held.Last >= r.conflict, "conflicts with the leader"),
 	)
+}
+
+// describeUnsaved names the entries at the end of a range that aren't on disk yet. It returns "" if there are none.
+func (r *row) describeUnsaved(held table.Column) say.Text {
+	unsaved := held
+	unsaved.First += core.Index(sort.Search(int(held.Last-held.First+1), func(i int) bool {
+		e, _ := r.node.Log.At(held.First + core.Index(i))
+		return !e.OnDisk
+	}))
+	if unsaved.First > held.Last {
+		return ""
+	}
+	return ui.Labelled(say.Fill("index {index}", rangeText(unsaved)), say.Text("not on disk yet"))
 }
 
 // describeSkipped lists the skipped indexes within a range. It returns "" if the range has no such index.
