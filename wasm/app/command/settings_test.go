@@ -240,6 +240,13 @@ func TestRunUntilSaysThatItsConditionIsAlreadyTrue(t *testing.T) {
 	m := pagetest.Leading(t)
 	set(t, m, action.RunUntil, "condition", "leader = S1")
 	require.Equal(t, "The condition is already true.", m.Notices.Output)
+
+	holds, err := script.ParseCommand("run until leader = S1")
+	require.NoError(t, err)
+	next, err := script.ParseCommand("run for 1ms log-level=none")
+	require.NoError(t, err)
+	require.NoError(t, m.Session.Execute(holds, next))
+	require.NotRegexp(t, `already true\..`, m.Notices.Output)
 }
 
 func TestRestartAdvisesALongestTimeoutThatWorks(t *testing.T) {
