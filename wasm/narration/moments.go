@@ -40,7 +40,8 @@ func (m *Moment) message() *view.Message {
 type Moments struct {
 	ring [128]*Moment
 	next int
-	// copied counts the log entries in the first frame after each jump. Only neighbouring frames share their logs.
+	// copied counts the log entries in the first frame after each jump, which is a moment whose event doesn't follow that of
+	// the previous one. Only neighbouring frames share their logs.
 	copied int
 }
 
