@@ -47,8 +47,14 @@ func TestEveryActionUnderLoadHasAnOutcome(t *testing.T) {
 		"a learner that is cut off": {
 			"add-nodes 1\npartition 4\npropose-conf-change 1 l4", `^S4 became a learner\. .*Heal the network \| Crash S1$`,
 		},
-		"a removal":      {"propose-conf-change 1 r3", `^S3 was removed\. A majority is now 2 of 2 voters\.` + wentOn},
-		"a joint change": {addS4 + "r3 v4", `^S1 was asked to remove S3 and add S4, and S4 caught up\. A majority is still 2 of 3 voters\.` + wentOn},
+		"a learner after a wipe": {
+			"crash 3\nwipe-disk 3\npropose-conf-change 1 r3\nrun for 500ms\n" + addS4 + "l4", `^S4 became a learner, .* S4 caught up\..*Promote S4`,
+		},
+		"a learner that falls behind": {"add-nodes 1\ndisk 4 1%\npropose-conf-change 1 l4\nrun for 8s", `^S4 became a learner\. [^|]*\|[^|]*\| Repair[^|]*\| Crash S1$`},
+		"a learner that is slowed":    {addS4 + "l4\nrun for 500ms\ndisk 4 1%\nrun for 3s", `Repair[^|]*\| Crash S1$`},
+		"a restart that falls behind": {"crash 3\ndisk 3 1%\nrun for 100ms\nrestart 3\nrun for 8s", `^S3 restarted\. `},
+		"a removal":                   {"propose-conf-change 1 r3", `^S3 was removed\. A majority is now 2 of 2 voters\.` + wentOn},
+		"a joint change":              {addS4 + "r3 v4", `^S1 was asked to remove S3 and add S4, and S4 caught up\. A majority is still 2 of 3 voters\.` + wentOn},
 		"a refused change": {
 			"propose-conf-change 1 transition=explicit r3\nrun for 500ms\npropose-conf-change 1 r2",
 			`^S1 was asked to remove S2\.` + wentOn + ` \| The request to remove S2 was refused \(S1 is still in a joint`,
@@ -74,6 +80,27 @@ func TestALeaderThatWaitsForItsDiskSlowsEveryWrite(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Scripted(t, "config etcd\n"+threeWithLeader+steadyClients)
 	require.Regexp(t, `Every write now waits for a slow node\..*S1 leads, and does nothing else while`, captionAfter(t, m, "disk 1 10%\nrun for 1s"))
+}
+
+func TestALeaderWithAsynchronousWritesDoesNotWaitForItsDisk(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, "config blocking-writes=true async-storage-writes=true\n"+threeWithLeader+steadyClients)
+	require.Contains(t, captionAfter(t, m, "disk 1 10%\nrun for 2s"), "Writes at the other nodes went on as before.")
+}
+
+func TestNoLossIsDeniedWhileClientsWaitInAnUnsoundCluster(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, fiveWithLeader+steadyClients+"crash 5\nwipe-disk 5\nlink loss=40%\n")
+	repeats := 0
+	for range 100 {
+		text, h := captionAfter(t, m, "run for 100ms"), m.Session.History()
+		record := h.Story(h.At()).Clients()
+		if length := record.Ongoing(m.Session.Frame.Now).Length(); length > 0 && length < record.Total().Longest.Length() {
+			require.NotContains(t, text, "No answered write was lost")
+			repeats++
+		}
+	}
+	require.Positive(t, repeats)
 }
 
 func TestTheSuggestionPromotesALearner(t *testing.T) {
@@ -118,13 +145,17 @@ func TestAnOutcomeNeverComesBack(t *testing.T) {
 
 func TestTheChartLabelsTheRetryThatTheTextNames(t *testing.T) {
 	t.Parallel()
-	m, named := pagetest.Scripted(t, fiveWithLeader+steadyClients), 0
+	m, named := pagetest.Scripted(t, fiveWithLeader+steadyClients), map[int]string{}
 	for _, fault := range []string{"partition 4", "heal", "crash 2", "restart 2", "campaign 1", "partition 1", "heal", "link loss=5%"} {
 		text := captionAfter(t, m, fault+"\nrun for 2s")
 		if retry := regexp.MustCompile(`Retries took up to (\d+ ms|\d\.\d s)`).FindStringSubmatch(text); retry != nil {
 			assert.Contains(t, scenetest.Words(m, "strip.clients"), "retried, "+retry[1], fault)
-			named++
+			named[m.Session.Frame.Event] = retry[1]
 		}
 	}
-	require.GreaterOrEqual(t, named, 2)
+	require.GreaterOrEqual(t, len(named), 2)
+	for event, time := range named {
+		require.NoError(t, m.Seek(event))
+		assert.Contains(t, scenetest.Words(m, "strip.clients"), "retried, "+time, "after rewinding")
+	}
 }

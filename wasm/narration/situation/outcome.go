@@ -29,9 +29,11 @@ func (a latestAction) describeOutcome(run Run) (outcome say.Text, newVoter core.
 			newVoter = added[0]
 		}
 		// The steps of a joint change don't say who has come or gone, so the request has to.
-		if isAboutArrivals = len(a.changes) == 1 && len(before.Outgoing)+len(after.Outgoing) == 0; isAboutArrivals {
+		isSimple := len(a.changes) == 1 && len(before.Outgoing)+len(after.Outgoing) == 0
+		if isSimple {
 			text = a.changes[0].Text
 		}
+		isAboutArrivals = isSimple && h.Cluster().IsSound() // Otherwise the text ends with "according to S1".
 		f := &facts{Run: run}
 		quorum = say.Fill("A majority is now {majority}.", f.majority(after))
 		if f.majority(after) == f.majority(before) {
@@ -39,7 +41,7 @@ func (a latestAction) describeOutcome(run Run) (outcome say.Text, newVoter core.
 		}
 	}
 	clauses := []say.Text{text}
-	switch isBehind := func(id core.NodeID) bool { return !a.hasCaughtUp(run, id) }; {
+	switch isBehind := func(id core.NodeID) bool { return !run.hasCaughtUp(id) }; {
 	case arrivals == nil, slices.ContainsFunc(arrivals, isBehind):
 	case isAboutArrivals:
 		// Translators: {action} is, for example, "S3 restarted" or "S4 became a voter".
@@ -50,12 +52,15 @@ func (a latestAction) describeOutcome(run Run) (outcome say.Text, newVoter core.
 	return say.Sentences(sentence(clauses), quorum), newVoter
 }
 
-// hasCaughtUp reports whether a node has applied an entry that was committed after the action. Under load, a node is
-// always a few entries behind the leader, so comparing the two would give another answer in every frame.
-func (a latestAction) hasCaughtUp(run Run, id core.NodeID) bool {
-	h := run.History
+// hasCaughtUp reports whether a node is up, and has caught up with the leader since the latest action.
+func (run Run) hasCaughtUp(id core.NodeID) bool {
 	n, exists := run.Frame.Node(id)
-	return exists && n.Up && n.Applied > h.Mark(h.Line()[a.last-1]).Commit && h.Cluster().IsSound()
+	return exists && n.Up && run.History.Story(run.History.At()).HasCaughtUp(id)
+}
+
+// isReadyToVote reports whether to suggest promoting a learner. With a slow disk, it may fall behind again.
+func (run Run) isReadyToVote(id core.NodeID) bool {
+	return run.hasCaughtUp(id) && !(&facts{Run: run}).isDiskSlow(id)
 }
 
 // warnOfNewVoter says what the simulator's short logs hide about adding an empty voter.

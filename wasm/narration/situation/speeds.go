@@ -52,7 +52,7 @@ func (f *facts) addSpeeds(s *Situation) {
 	for _, speed := range slices.Sorted(maps.Keys(slowDisks)) {
 		nodes := slowDisks[speed]
 		clause := say.Count(len(nodes), "the disk of {nodes} runs at {speed} speed", "the disks of {nodes} run at {speed} speed", names(nodes), speed)
-		if !s.mentionsWriteTime {
+		if !s.omitsWriteTime {
 			clause = say.Fill("{speed} ({time} for a write)", clause, f.writeTime(nodes...).text())
 		}
 		clauses = append(clauses, clause)

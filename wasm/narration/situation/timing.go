@@ -62,7 +62,7 @@ func (f *facts) addSlowPath(s *Situation, text say.Text, id core.NodeID, peers .
 		bringBack := forEach(far, say.Fill("Bring back {nodes}", names(far)), func(id core.NodeID) core.Event { return core.SetDistance{Node: id} })
 		s.add(say.Fill("The distance between the data centres accounts for {delay} each way.", availability.Duration(core.FarDelay)), bringBack)
 	}
-	s.second, s.isTooSlow = lesson("random-timeouts", "Timeouts"), true
+	s.secondMove, s.isTooSlow = lesson("random-timeouts", "Timeouts"), true
 }
 
 // roundTrip returns the range of the round-trip times between a node and some peers.
@@ -121,7 +121,7 @@ func (f *facts) addRoundTrips(s *Situation, n *view.Node, peers []core.NodeID) {
 	if trip.most < timeout.least || write.most >= timeout.least {
 		text = say.Fill("A disk write on {others} takes {write} and a round trip {trip}, but {node}’s election timeout is {timeout}.",
 			anyOf(slow), write.text(), trip.text(), n.ID, timeout.text())
-		s.mentionsWriteTime = true
+		s.omitsWriteTime = true // The sentence already gives it.
 	}
 	hasSlowDisk := slices.ContainsFunc(slow, f.isDiskSlow)
 	if hasSlowDisk && write.most > trip.most { // addSpeeds offers the repair.
@@ -144,7 +144,7 @@ func (f *facts) addTimeout(s *Situation, n *view.Node) {
 	isNarrow := timeout.most-timeout.least < f.links[0].Link.LatencyMin
 	if isNarrow && f.hasSameTimeouts() && !s.isTooSlow {
 		s.add(say.Fill("All nodes wait {timeout}, so they tend to time out together and split the vote.", timeout.text()), timeOut(n.ID))
-		s.second = lesson("random-timeouts", "Timeouts")
+		s.secondMove = lesson("random-timeouts", "Timeouts")
 	} else if s.Sentence == "" {
 		s.Sentence = say.Fill("{node} waits {timeout} before each election.", n.ID, timeout.text())
 	}

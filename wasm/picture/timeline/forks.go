@@ -20,6 +20,7 @@ type Branch struct {
 	// Event is the event that best distinguishes the branch from others: the first user action or election. Without
 	// either, it is the first event that does more than let time pass, or nil if there is none.
 	Event  core.Event
+	ID     history.EventID // the ID of Event
 	Mark   history.Mark    // the mark of Event
 	Time   core.Time       // the time of Event
 	Events int             // the number of events from the fork to the end of the branch
@@ -80,7 +81,7 @@ func (t *View) branch(to, end history.EventID) Branch {
 	if notable != history.Start {
 		first = notable
 	}
-	b.Event, b.Mark, b.Time = t.run.Event(first), t.run.Mark(first), t.run.Time(first)
+	b.ID, b.Event, b.Mark, b.Time = first, t.run.Event(first), t.run.Mark(first), t.run.Time(first)
 	return b
 }
 

@@ -15,8 +15,8 @@ type presentation struct {
 	departures []Departure // the branches that the teacher has left and not returned to, the latest last
 
 	rehearsalEnd history.EventID // the end of the branch when presenting began
+	hasRehearsal bool            // presenting began before rehearsalEnd, so the teacher isn't just improvising
 	isRehearsing bool            // the moment on screen is before rehearsalEnd
-	isRehearsed  bool            // it has been, so the teacher isn't just improvising
 }
 
 // Departure is a moment that the teacher may return to.
@@ -34,8 +34,10 @@ func (m *Model) FollowPresentation() {
 		return
 	}
 	now := Departure{At: h.At(), End: h.Line()[len(h.Line())-1]}
+	situation := m.session.Situation()
+	isAtRest := situation != nil && situation.IsQuiet // Next doesn't go through the heartbeats at the end.
 	if p.isSeen == nil {
-		p.latest, p.rehearsalEnd = now, now.End
+		p.latest, p.rehearsalEnd, p.hasRehearsal = now, now.End, now.At != now.End && !isAtRest
 		m.session.Notify("") // The last output may be a transcript.
 	}
 	p.isSeen = append(p.isSeen, make([]bool, max(h.Len()+1-len(p.isSeen), 0))...)
@@ -50,15 +52,13 @@ func (m *Model) FollowPresentation() {
 	}
 	p.latest = now
 
-	situation, isOnRehearsal := m.session.Situation(), m.isOnBranch(p.rehearsalEnd)
-	isAtRest := situation != nil && situation.IsQuiet // Next doesn't go through the heartbeats at the end.
+	isOnRehearsal := p.hasRehearsal && m.isOnBranch(p.rehearsalEnd)
 	hasEnded := isAtRest || h.Depth(now.At) >= h.Depth(p.rehearsalEnd)
 	if p.isRehearsing && isOnRehearsal && hasEnded && !m.session.Traits().Guided {
 		m.session.Notify("The rehearsal ends here.")
 		m.session.Revision++
 	}
 	p.isRehearsing = isOnRehearsal && !hasEnded
-	p.isRehearsed = p.isRehearsed || p.isRehearsing
 }
 
 func (m *Model) isOnBranch(id history.EventID) bool {
@@ -75,17 +75,22 @@ func (m *Model) WayBack() (Departure, bool) {
 	}
 	// An action after the rehearsal's end extends the branch instead of leaving it.
 	hasActedSince := h.Depth(stop.SinceLatestAction(h).Action) > h.Depth(p.rehearsalEnd)
-	return Departure{At: p.rehearsalEnd, End: p.rehearsalEnd}, p.isRehearsed && hasActedSince
+	return Departure{At: p.rehearsalEnd, End: p.rehearsalEnd}, p.hasRehearsal && hasActedSince
+}
+
+// IsSeen reports whether the audience has seen an event, or a later one of its branch.
+func (m *Model) IsSeen(id history.EventID) bool {
+	return int(id) < len(m.presentation.isSeen) && m.presentation.isSeen[id]
 }
 
 // Revealed returns how many events of the branch the timeline may show: all, or in a presentation those up to the
 // furthest that the audience has seen.
 func (m *Model) Revealed() int {
-	line, isSeen := m.line(), m.presentation.isSeen
-	if isSeen == nil {
+	line := m.line()
+	if m.presentation.isSeen == nil {
 		return len(line)
 	}
-	seen := sort.Search(len(line), func(i int) bool { return int(line[i]) >= len(isSeen) || !isSeen[line[i]] })
+	seen := sort.Search(len(line), func(i int) bool { return !m.IsSeen(line[i]) })
 	return max(seen, m.session.Frame.Event)
 }
 

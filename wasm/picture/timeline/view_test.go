@@ -99,6 +99,9 @@ func TestAForkNamesTheFirstNotableEventOfItsBranch(t *testing.T) {
 			run := new(tree).branch(history.Start, append(make([]event, index), row.other...)...).branch(history.EventID(index), event{})
 			v := timeline.View{ByEvent: true}.ForRun(run)
 			branch := timeline.Branch{Event: row.want.do, Mark: row.want.mark, Events: len(row.other), End: history.EventID(index + len(row.other))}
+			if i := slices.Index(row.other, row.want); i >= 0 {
+				branch.ID = history.EventID(index + 1 + i)
+			}
 			require.Equal(t, []timeline.Fork{{At: float64(index), Index: index, To: history.EventID(index + 1), Branch: branch}}, v.Forks(), name)
 		}
 	}

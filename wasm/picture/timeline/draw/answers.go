@@ -100,19 +100,13 @@ func writeRing(d *strings.Builder, at stage.Pixel) {
 	d.WriteString("M" + ui.Coord(at.X-markRadius) + " " + ui.Coord(at.Y) + arc + ui.Coord(2*markRadius) + " 0" + arc + ui.Coord(-2*markRadius) + " 0")
 }
 
-// labelMarks labels the latest cross, to show what such marks mean, and the slowest retry.
+// labelMarks labels the record's latest cross, to show what such marks mean. It also labels the retry that is notable at the
+// cursor, because the headline names that one.
 func labelMarks(b *ui.Builder, h *history.History, a stripAxis, record availability.Record) {
 	const key = laneKey + ".notes"
-	retry := record.NotableRetry()
-	b.AddGroup(key, [3]any{a, record.Total().Failures, retry}, func() {
+	failure, retry := record.LatestFailure(), h.Story(h.At()).Clients().NotableRetry()
+	b.AddGroup(key, [3]any{a, failure, retry}, func() {
 		addLayer(b, key)
-		var failure availability.Request
-		for r := range record.Distinct(core.Never) {
-			if r.Outcome != core.Answered {
-				failure = r
-				break
-			}
-		}
 		var taken stage.Box
 		add := func(name string, text say.Text, box stage.Box) {
 			if !box.Overlaps(taken) {
@@ -127,13 +121,10 @@ func labelMarks(b *ui.Builder, h *history.History, a stripAxis, record availabil
 			text := say.Fill("gave up, {time}", availability.Duration(failure.Latency()))
 			add(".failure", text, a.noteUnder(a.placeOf(h, failure), text))
 		}
-		for end, s := range record.Buckets(a.duration(dotPitch)) {
-			if retry > 0 && s.SlowestRetried == retry {
-				// Translators: labels a request in a chart. {time} is how long it took in all.
-				text := say.Fill("retried, {time}", availability.Duration(retry))
-				add(".retry", text, a.noteBeside(stage.Pixel{X: a.x(float64(end)) + dotPitch, Y: a.latencyY(retry)}, text))
-				break
-			}
+		if retry.Attempts > 0 {
+			// Translators: labels a request in a chart. {time} is how long it took in all.
+			text := say.Fill("retried, {time}", availability.Duration(retry.Latency()))
+			add(".retry", text, a.noteBeside(a.placeOf(h, retry), text))
 		}
 	})
 }

@@ -49,14 +49,14 @@ func TestBranchesHaveNames(t *testing.T) {
 	}
 }
 
-// Presenting hides the strip, so a button tells how the other branch begins, and leads to it.
+// Presenting hides the strip, so a button leads to the other branch.
 func TestAPresentedRunLeadsToItsOtherBranch(t *testing.T) {
 	t.Parallel()
 	m := branching(t, aside{21, "crash 1"})
 	require.Empty(t, scenetest.TextsOf(scene.Draw(m), "other-run"))
 	require.NoError(t, m.Update(app.Act{ID: action.TogglePresenting}))
 	button, _ := scenetest.RequireTestID(t, m, "other-run")
-	require.Equal(t, "other run: S1 crashes", button.Text)
+	require.Equal(t, "other run", button.Text)
 
 	require.NoError(t, m.Update(app.Act{ID: action.GoToBranch, Arg: scenetest.Attr(button, "data-arg")}))
 	require.Equal(t, 21, m.Session.Frame.Event, "the run is at the fork")

@@ -321,3 +321,55 @@ func TestNoLineRunsThroughALabelOfTheLane(t *testing.T) {
 	scrub(t, m, m.Timeline.IndexAt(float64(600*core.Millisecond)))
 	requireClear(scenetest.WithAttr(s, "text-anchor", "end"))
 }
+
+func TestTheLeadersBarsHideTheLinesBehindTheirLabels(t *testing.T) {
+	t.Parallel()
+	for name, m := range map[string]*app.Model{
+		"without clients": pagetest.Scripted(t, threeLed+"run for 1s\npartition 1\nrun for 2s\n"),
+		"with clients":    loaded(t, "partition 1", "run for 2s"),
+	} {
+		pagetest.Press(t, m, action.TogglePresenting)
+		require.Contains(t, scenetest.Words(m, "strip.leader"), "no majority", name)
+		drawn := scenetest.Drawn(scene.Draw(m), "strip.")
+		cursor := slices.IndexFunc(drawn, func(e vdom.Element) bool { return e.Key == "strip.cursor" })
+		bar := slices.IndexFunc(drawn, func(e vdom.Element) bool { return scenetest.Attr(e, "data-testid") == "strip.leader" })
+		require.Less(t, cursor, bar, name)
+	}
+}
+
+func TestTheLabelOfAFailureFollowsTheBranch(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, threeLed+"run for 100ms\n")
+	var painter scene.Painter
+	fork := m.Session.Total()
+	for _, ms := range []int{100, 200} {
+		require.NoError(t, m.Seek(fork))
+		do(t, m, "partition 1 | 2 | 3")
+		do(t, m, fmt.Sprintf("add-clients 1 operations=1 attempts=1 reads=0%% timeout-us=%d000", ms))
+		do(t, m, "run for 2s")
+		label, _ := scenetest.Find(painter.Draw(m), "strip.clients.notes.failure")
+		require.Equal(t, fmt.Sprintf("gave up, %d ms", ms), label.Text)
+	}
+}
+
+func TestTheNotableRetryIsTheSlowestSinceTheLatestOutageThatHadASlowOne(t *testing.T) {
+	t.Parallel()
+	commands := []string{"partition 1", "run for 2s", "heal", "run for 1s", "pause leader", "run for 1s"}
+	m := loaded(t, append(commands, "link loss=20%", "run for 5s")...)
+	h, found := m.Session.History(), 0
+	for event := range slices.Chunk(h.Line(), 50) {
+		record, want := h.Story(event[0]).Clients(), core.Time(0)
+		starts := []int{}
+		for o := range record.Outages(0) {
+			starts = append(starts, o.Event)
+		}
+		for _, start := range append(starts, 0) {
+			if slowest := record.Since(start).SlowestRetried; slowest >= 300*core.Millisecond {
+				want, found = slowest, found+1
+				break
+			}
+		}
+		require.Equal(t, want, record.NotableRetry().Latency())
+	}
+	require.Positive(t, found)
+}

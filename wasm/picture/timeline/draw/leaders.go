@@ -11,6 +11,8 @@ import (
 	"glassraft/wasm/ui"
 )
 
+const leadersKey = "strip.bars"
+
 // The sizes of the leaders' bars, in CSS pixels.
 const (
 	barTop         = 3
@@ -56,7 +58,7 @@ func drawStripLeaders(b *ui.Builder, a stripAxis, s story.Story, end float64) {
 			ui.WriteBox(narrow.ForClass("hollow "+ui.TermClass(l.Term)), hollow.from, y, hollow.to, y+height)
 		}
 	}
-	b.Paths("strip.spans", "strip.leaders.", narrow)
+	b.Paths(leadersKey, "strip.leaders.", narrow)
 }
 
 // leaderID identifies a leader. The term alone doesn't if a rule is switched off.
@@ -100,7 +102,7 @@ type bar struct {
 // draw draws the bar over the range r. Its label is in the widest part that isn't hollow.
 func (p bar) draw(b *ui.Builder, leader *story.Span, r interval, hollows []hollow) {
 	node, title := leader.Node.String(), say.Fill("{node} leads term {term}", leader.Node, leader.Term)
-	b.Add("strip.spans", p.key, "svg:g", "class", ui.TermClass(leader.Term), "data-testid", "strip.leader")
+	b.Add(leadersKey, p.key, "svg:g", "class", ui.TermClass(leader.Term), "data-testid", "strip.leader")
 	b.Text(p.key, p.key+".title", "svg:title", title)
 	p.addBox(b, p.key+".bar", r, "bar")
 	solid := []interval{r}

@@ -32,6 +32,9 @@ func OtherRun(b *ui.Builder, m *app.Model) {
 		f := &forks[len(forks)-1]
 		own, name = describeFork(m, f)
 		to = f.To
+		if f.Event != nil && !m.Timeline.IsSeen(f.ID) {
+			name = say.Text("other run")
+		}
 	} else {
 		return
 	}

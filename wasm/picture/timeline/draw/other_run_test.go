@@ -33,8 +33,14 @@ func TestAPresentedForkNamesWhatEachBranchBeginsWith(t *testing.T) {
 				}
 			}
 			pagetest.Press(t, m, action.TogglePresenting)
-			own, _ := scenetest.RequireTestID(t, m, "this-run")
 			other, _ := scenetest.RequireTestID(t, m, "other-run")
+			require.Equal(t, "other run", other.Text, "the audience hasn't seen it")
+			pressOtherRun(t, m)
+			scrub(t, m, m.Session.Total())
+			pressOtherRun(t, m)
+
+			own, _ := scenetest.RequireTestID(t, m, "this-run")
+			other, _ = scenetest.RequireTestID(t, m, "other-run")
 			require.Equal(t, []string{"same until 0 ms; this run: " + row.wantOwn, "other run: " + row.wantOther}, []string{own.Text, other.Text})
 
 			require.NoError(t, m.Seek(fork))

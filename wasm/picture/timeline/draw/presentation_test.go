@@ -137,6 +137,13 @@ func TestALivePresentationHasNoRehearsal(t *testing.T) {
 	do(t, m, "crash 1")
 	require.Empty(t, m.Notices.Output)
 	require.Empty(t, scenetest.TextsOf(scene.Draw(m), "other-run"))
+
+	end := m.Session.Total()
+	for _, event := range []int{1, end} {
+		scrub(t, m, event)
+		require.Empty(t, m.Notices.Output, "looking back doesn't make it a rehearsal")
+		require.Empty(t, scenetest.TextsOf(scene.Draw(m), "other-run"))
+	}
 }
 
 func TestAPresentationShowsNoTranscript(t *testing.T) {
