@@ -35,7 +35,7 @@ func TestEachSetOfSeededBugsSaysWhetherTheSearchWasTunedOnIt(t *testing.T) {
 	require.NoError(t, err)
 	require.NotEmpty(t, sets)
 	text := sectionOf(t, "docs/measurements.md", "Finding runs")
-	require.Contains(t, text, "| tuning |\n")
+	require.Contains(t, text, "| Used for tuning |\n")
 	for _, set := range sets {
 		name := strings.TrimSuffix(filepath.Base(set), ".txt")
 		require.Regexp(t, "(?m)^\\| `"+name+"` \\|( [^|]+ \\|){4}$", text)
