@@ -10,11 +10,11 @@ import (
 
 // This file says what an action under steady load has achieved: which nodes have caught up, and what the majority is.
 
-// describeOutcome returns the start of the headline, and the node that the action has added as a voter, or 0.
-func (a latestAction) describeOutcome(run Run) (outcome say.Text, newVoter core.NodeID) {
+// describeOutcome returns the start of the headline, a sentence about the majority for its end, and the node that the
+// action has added as a voter, or 0.
+func (a latestAction) describeOutcome(run Run) (outcome, quorum say.Text, newVoter core.NodeID) {
 	h, text, isAboutArrivals := run.History, a.text, true
 	var arrivals []core.NodeID
-	var quorum say.Text
 	switch kind := h.Mark(h.Line()[a.first-1]).Kind; {
 	case kind == core.KindRestart, kind == core.KindResume:
 		for _, event := range h.Line()[a.first-1 : a.last] {
@@ -49,7 +49,7 @@ func (a latestAction) describeOutcome(run Run) (outcome say.Text, newVoter core.
 	default:
 		clauses = append(clauses, say.Fill("{nodes} caught up", names(arrivals)))
 	}
-	return say.Sentences(sentence(clauses), quorum), newVoter
+	return sentence(clauses), quorum, newVoter
 }
 
 // hasCaughtUp reports whether a node is up, and has caught up with the leader since the latest action.

@@ -61,6 +61,19 @@ func (f *facts) addSpeeds(s *Situation) {
 	f.addBacklogs(s)
 }
 
+// describeOverload names the nodes at whose slow disks writes are queuing up, or returns "".
+func (f *facts) describeOverload() say.Text {
+	const queueMin = 3
+	nodes := filter(f.nodes(isRunning), func(id core.NodeID) bool {
+		writes, _ := f.History.Cluster().Nodes()[id-1].Pending()
+		return f.isDiskSlow(id) && !f.node(id).DiskHangs && len(writes) >= queueMin
+	})
+	if nodes == nil {
+		return ""
+	}
+	return say.Fill("{nodes} can’t keep up with the writes.", names(nodes))
+}
+
 // addBacklogs names the nodes that are held up by writes from the time when their disks were slower.
 func (f *facts) addBacklogs(s *Situation) {
 	var longest core.Time
