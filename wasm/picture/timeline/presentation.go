@@ -5,39 +5,32 @@ import (
 	"sort"
 
 	"glassraft/core/history"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/narration/stop"
 )
 
 // presentation records what the audience has seen of a run. It is the zero value unless a run is being presented.
 type presentation struct {
-	isSeen     []bool      // by EventID: the event or a later one of its branch has been on screen
-	latest     Departure   // the moment that is on screen
-	departures []Departure // the branches that the teacher has left and not returned to, the latest last
-
-	rehearsalEnd history.EventID // the end of the branch when presenting began
-	hasRehearsal bool            // presenting began before rehearsalEnd, so the teacher isn't just improvising
-	isRehearsing bool            // the moment on screen is before rehearsalEnd
-}
-
-// Departure is a moment that the teacher may return to.
-type Departure struct {
-	At  history.EventID
-	End history.EventID // the end of its branch
+	isSeen       []bool // by EventID: the event or a later one of its branch has been on screen
+	isRehearsing bool   // the moment on screen is before the rehearsal's end
 }
 
 // FollowPresentation records the moment that is on screen, and says when the rehearsal ends. It must come last in a
 // transaction, because an action may visit events that it doesn't show, and a rollback doesn't undo the record.
 func (m *Model) FollowPresentation() {
-	h, p := m.session.History(), &m.presentation
+	h, p, r := m.session.History(), &m.presentation, &m.session.Rehearsal
 	if !m.session.IsPresented() || len(h.Line()) == 0 {
 		*p = presentation{}
 		return
 	}
-	now := Departure{At: h.At(), End: h.Line()[len(h.Line())-1]}
+	now := session.Departure{At: h.At(), End: h.Line()[len(h.Line())-1]}
 	situation := m.session.Situation()
 	isAtRest := situation != nil && situation.IsQuiet // Next doesn't go through the heartbeats at the end.
 	if p.isSeen == nil {
-		p.latest, p.rehearsalEnd, p.hasRehearsal = now, now.End, now.At != now.End && !isAtRest
+		isResuming := now == r.Latest || m.hasLeftRehearsal()
+		if now.At != now.End && !isAtRest && !isResuming {
+			*r = session.Rehearsal{End: now.End}
+		}
 		m.session.Notify("") // The last output may be a transcript.
 	}
 	p.isSeen = append(p.isSeen, make([]bool, max(h.Len()+1-len(p.isSeen), 0))...)
@@ -45,20 +38,31 @@ func (m *Model) FollowPresentation() {
 		p.isSeen[id] = true
 	}
 
-	if i := slices.IndexFunc(p.departures, func(d Departure) bool { return m.isOnBranch(d.End) }); i >= 0 {
-		p.departures = p.departures[:i]
-	} else if !m.isOnBranch(p.latest.End) {
-		p.departures = append(p.departures, p.latest)
+	if i := slices.IndexFunc(r.Departures, func(d session.Departure) bool { return m.isOnBranch(d.End) }); i >= 0 {
+		r.Departures = r.Departures[:i]
+	} else if !m.isOnBranch(r.Latest.End) {
+		r.Departures = append(r.Departures, r.Latest)
 	}
-	p.latest = now
+	r.Latest = now
 
-	isOnRehearsal := p.hasRehearsal && m.isOnBranch(p.rehearsalEnd)
-	hasEnded := isAtRest || h.Depth(now.At) >= h.Depth(p.rehearsalEnd)
+	isOnRehearsal := m.hasRehearsal() && m.isOnBranch(r.End)
+	hasEnded := isAtRest || h.Depth(now.At) >= h.Depth(r.End)
 	if p.isRehearsing && isOnRehearsal && hasEnded && !m.session.Traits().Guided {
 		m.session.Notify("The rehearsal ends here.")
 		m.session.Revision++
 	}
 	p.isRehearsing = isOnRehearsal && !hasEnded
+}
+
+func (m *Model) hasRehearsal() bool { return m.session.History().Depth(m.session.Rehearsal.End) > 0 }
+
+// hasLeftRehearsal reports whether there is a rehearsal, and the current event is not one of its events.
+func (m *Model) hasLeftRehearsal() bool {
+	h, id := m.session.History(), m.session.Rehearsal.End
+	for id > h.At() {
+		id = h.Parent(id)
+	}
+	return m.hasRehearsal() && id != h.At()
 }
 
 func (m *Model) isOnBranch(id history.EventID) bool {
@@ -68,14 +72,17 @@ func (m *Model) isOnBranch(id history.EventID) bool {
 }
 
 // WayBack returns the moment at which the teacher's latest digression began, or false if there is none.
-func (m *Model) WayBack() (Departure, bool) {
-	h, p := m.session.History(), &m.presentation
-	if len(p.departures) > 0 {
-		return p.departures[len(p.departures)-1], true
+func (m *Model) WayBack() (session.Departure, bool) {
+	h, r := m.session.History(), &m.session.Rehearsal
+	if !m.session.IsPresented() {
+		return session.Departure{}, false
+	}
+	if len(r.Departures) > 0 {
+		return r.Departures[len(r.Departures)-1], true
 	}
 	// An action after the rehearsal's end extends the branch instead of leaving it.
-	hasActedSince := h.Depth(stop.SinceLatestAction(h).Action) > h.Depth(p.rehearsalEnd)
-	return Departure{At: p.rehearsalEnd, End: p.rehearsalEnd}, p.hasRehearsal && hasActedSince
+	hasActedSince := h.Depth(stop.SinceLatestAction(h).Action) > h.Depth(r.End)
+	return session.Departure{At: r.End, End: r.End}, m.hasRehearsal() && hasActedSince
 }
 
 // IsSeen reports whether the audience has seen an event, or a later one of its branch.
