@@ -57,7 +57,6 @@ var docsPictures = map[string]string{
 	"challenge": "challenge.png",
 	"what-if":   "whatif.png",
 	"source":    "source.png",
-	"grades":    "grades.png",
 }
 
 // screenshot is a picture to take.
