@@ -34,17 +34,36 @@ func (w *Writer) lookAhead(end int) *core.Cluster {
 	return c
 }
 
+// limitOfRun returns the last position up to end that one run command may reach. If it has to stop earlier, it prefers
+// the first event of an instant, because "run for" can stop only there, and each command that fails costs a replay.
+func (w *Writer) limitOfRun(end int) int {
+	limit := w.Position() + runEventsMax
+	if limit >= end {
+		return end
+	}
+	for at := limit; at > limit-runEventsMax/10; at-- {
+		if w.run.Time(w.line[at-1]) > w.run.Time(w.line[at-2]) {
+			return at
+		}
+	}
+	return limit
+}
+
 // writeRun tries to write the upcoming scheduled events as one run command, and reports whether it did. It uses the
 // most readable end condition that stops at exactly the right event.
 func (w *Writer) writeRun(end int) bool {
 	if w.Position() < w.singlesUntil {
 		return false
 	}
-	after := w.lookAhead(min(end, w.Position()+runEventsMax))
+	limit := w.limitOfRun(end)
+	after := w.lookAhead(limit)
 	to := after.Events()
 	runFor := func(to int) bool { return w.tryCommand(script.RunFor{Time: w.timeTo(to)}.String(), to) }
 	hasWaited := to < end && w.events[to].Kind() == core.KindWait && w.hasSameWeather(after)
 	if hasWaited && runFor(to+1) {
+		return true
+	}
+	if to == limit && limit < end && runFor(to) { // Nothing has happened there that a condition could name.
 		return true
 	}
 	isRandomFault := to > w.Position() && w.nextOrigin(w.cluster()).Actor == history.Faults // As a command, it would be the user's.

@@ -224,3 +224,14 @@ func TestALinkToAScriptKeepsWhoPreparedTheCluster(t *testing.T) {
 		}
 	}
 }
+
+func TestWritingTheLinkOfALongRunReplaysItAboutThreeTimes(t *testing.T) {
+	suite.FullOnly(t, "plays 150,000 events")
+	t.Parallel()
+	m := pagetest.Scripted(t, pagetest.Three+"add-clients 10\nrun until events > 150000 within 1000s\n")
+	events := 0
+	m.Session.Yield = func(*history.History) error { events++; return nil }
+	_, err := m.Share.Fragment()
+	require.NoError(t, err)
+	require.Less(t, events, 4*m.Session.Total())
+}
