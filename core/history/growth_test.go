@@ -67,7 +67,7 @@ func TestEventsThatWalkAQueueOfWritesAddItsLengthToTheSize(t *testing.T) {
 }
 
 func TestRecordingAnEventTakesLittleMemory(t *testing.T) {
-	const events, bytesMax = 5000, 900
+	const events, bytesMax = 5000, 1100 // Without inlining, as in make test, an event takes about 940 bytes.
 	h, err := history.New(core.Defaults(), nil)
 	require.NoError(t, err)
 	bytes := bytesAllocatedBy(func() {
