@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
@@ -166,8 +167,8 @@ func TestAHandoverOffersEtcdsSettingsOnce(t *testing.T) {
 func TestAnOutcomeNeverComesBack(t *testing.T) {
 	t.Parallel()
 	figures := regexp.MustCompile(`\d+ (ms|times)|\d\.\d s`)
-	for seed, fault := range []string{"link loss=2%", "distance 2 far", "crash 2\nrun for 1s\nrestart 2", "add-nodes 1\npropose-conf-change 1 v4", "disk 2 1%\ndisk 3 1%", "link loss=30%", "disk 1 1%\ndisk 2 1%\ndisk 3 1%",
-		"disk 3 5%\nrun for 1s\ndisk 2 hang", "link loss=20%\nrun for 2s\nlink loss=0%"} {
+	for seed, fault := range suite.Sample([]string{"link loss=2%", "distance 2 far", "crash 2\nrun for 1s\nrestart 2", "add-nodes 1\npropose-conf-change 1 v4", "disk 2 1%\ndisk 3 1%", "link loss=30%", "disk 1 1%\ndisk 2 1%\ndisk 3 1%",
+		"disk 3 5%\nrun for 1s\ndisk 2 hang", "link loss=20%\nrun for 2s\nlink loss=0%"}, 4) {
 		m := pagetest.Scripted(t, fmt.Sprintf("config etcd seed=%d\n", seed+1)+threeWithLeader+steadyClients+fault+"\n")
 		var headlines []string
 		for range 60 {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/suite"
 )
 
 const threeNodes = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"
@@ -65,6 +66,7 @@ func TestASearchOfRelease18ContinuesFromItsScriptAsItWasPlayed(t *testing.T) {
 
 // Release 1.8 saved these searches, in which it ignored some flags, or applied them only to the config line.
 func TestASearchOfRelease18ContinuesWithItsOwnRuns(t *testing.T) {
+	suite.FullOnly(t, "resumes several searches")
 	t.Parallel()
 	const folder = "testdata/release18/"
 	for name, row := range map[string]struct {
