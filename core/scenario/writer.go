@@ -25,7 +25,7 @@ type Writer struct {
 	replica      *script.Runner // has executed the commands in Lines
 	commands     []written      // the commands among the lines
 	singlesUntil int            // writeRun has already tried the events before this position, and doesn't try again
-	frame        *view.Frame    // the latest that writeRun captured, so that the next needn't read the whole logs
+	frame        *view.Frame    // the latest frame that writeRun captured, so that the next needn't read the whole logs
 	err          error          // the first error, which stops the writer
 
 	expectedViolations int // the number of violations at the latest call of ExpectViolations

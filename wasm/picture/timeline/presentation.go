@@ -71,7 +71,7 @@ func (m *Model) isOnBranch(id history.EventID) bool {
 	return depth == 0 || depth <= len(h.Line()) && h.Line()[depth-1] == id
 }
 
-// WayBack returns the moment at which the teacher's latest digression began, or false if there is none.
+// WayBack returns the moment at which the teacher's latest digression began. It returns false outside a digression.
 func (m *Model) WayBack() (session.Departure, bool) {
 	h, r := m.session.History(), &m.session.Rehearsal
 	if !m.session.IsPresented() {

@@ -217,7 +217,7 @@ func (r *row) describeRibbon(e *cell, held table.Column) say.Text {
 	)
 }
 
-// describeUnsaved names the entries at the end of a range that aren't on disk yet. It returns "" if there are none.
+// describeUnsaved names the entries at the end of a range that aren't on disk yet. It returns "" if all are saved.
 func (r *row) describeUnsaved(held table.Column) say.Text {
 	unsaved := held
 	unsaved.First += core.Index(sort.Search(int(held.Last-held.First+1), func(i int) bool {
