@@ -98,7 +98,7 @@ func TestDeferredMessagesAreLimitedInBytes(t *testing.T) {
 		l, _, behind := slowCluster(t, w, 0)
 		giveBacklog(t, l, behind)
 		behind.mu.lock()
-		behind.loop.Load().pace(1000) // It accepts nothing for two seconds.
+		behind.loop.Load().pace(make([]*raftpb.Entry, 1000)) // It accepts nothing for two seconds.
 		behind.mu.unlock()
 		l.mu.lock()
 		template := &raftpb.Message{

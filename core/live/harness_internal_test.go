@@ -21,13 +21,14 @@ type ids = []core.NodeID
 // faulty drops the messages that its filter names. If rough, it also loses, delays and repeats some.
 type faulty struct {
 	Network
-	filter     atomic.Pointer[func(*raftpb.Message) bool]
-	rough      atomic.Bool
-	seed       uint64
-	draws      atomic.Uint64
-	snapshots  atomic.Int64
-	inOrder    bool         // it delivers at once, so no message overtakes another
-	entryBytes atomic.Int64 // of the entries in the append requests that it has carried
+	filter      atomic.Pointer[func(*raftpb.Message) bool]
+	rough       atomic.Bool
+	seed        uint64
+	draws       atomic.Uint64
+	snapshots   atomic.Int64
+	inOrder     bool         // it delivers at once, so no message overtakes another
+	extraCopies int          // of each message, if inOrder is set
+	entryBytes  atomic.Int64 // of the entries in the append requests that it has carried
 }
 
 func (f *faulty) drop(filter func(*raftpb.Message) bool) { f.filter.Store(&filter) }
@@ -52,6 +53,9 @@ func (f *faulty) Send(m *raftpb.Message, done func(bool)) {
 		}
 	}
 	if f.inOrder {
+		for range f.extraCopies {
+			f.Network.Send(m, func(bool) {})
+		}
 		f.Network.Send(m, done)
 		return
 	}

@@ -46,18 +46,19 @@ func sleepFor(d time.Duration) func() { return func() { time.Sleep(d) } }
 
 func TestThePauseAfterAPromotionDoesNotGrowWithTheRestore(t *testing.T) {
 	for name, c := range map[string]struct {
-		restore, delay time.Duration
-		inOrder        bool
-		padding        int
+		restore, delay       time.Duration
+		inOrder              bool
+		padding, extraCopies int
 	}{
 		"3 s, with large writes": {restore: 3 * time.Second, padding: 8 << 10},
+		"3 s, with duplicates":   {restore: 3 * time.Second, inOrder: true, padding: 8 << 10, extraCopies: 9},
 		"3 s":                    {restore: 3 * time.Second, inOrder: true},
 		"9 s, with latency":      {restore: 9 * time.Second},
 		"9 s, promoted 3 s late": {restore: 9 * time.Second, delay: 3 * time.Second, inOrder: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			simulate(t, func(t *testing.T, w *faulty) {
-				w.inOrder = c.inOrder
+				w.inOrder, w.extraCopies = c.inOrder, c.extraCopies
 				l := start(t, Config{ID: 1, Peers: ids{1}, Transport: w, Machine: sinks(sleepFor(ms), nothing)})
 				stop := writeSteadily(t, l, "set x 1"+strings.Repeat("0", c.padding))
 				defer stop()

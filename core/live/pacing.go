@@ -3,6 +3,8 @@ package live
 import (
 	"slices"
 
+	"go.etcd.io/raft/v3/raftpb"
+
 	"glassraft/core"
 )
 
@@ -41,8 +43,11 @@ func (l *loop) mustApplyFirst() bool {
 	return l.isBehind() && l.isPaced()
 }
 
-// pace delays further appends in proportion to the number of entries just accepted. The delay is uncapped, because a
-// cap would let a slow member's log grow without limit.
-func (l *loop) pace(accepted int) {
-	l.resumeAt = max(l.resumeAt, l.core.Applied()) + appliesPerEntry*core.Index(accepted)
+// pace counts the entries just accepted, and delays further appends in proportion to their number. The delay is
+// uncapped, because a cap would let a slow member's log grow without limit.
+func (l *loop) pace(accepted []*raftpb.Entry) {
+	l.bytesWhileBehind += sizeOf(accepted)
+	if l.isPaced() {
+		l.resumeAt = max(l.resumeAt, l.core.Applied()) + appliesPerEntry*core.Index(len(accepted))
+	}
 }

@@ -3,6 +3,8 @@ package live
 import (
 	"log/slog"
 
+	"go.etcd.io/raft/v3/raftpb"
+
 	"glassraft/core"
 )
 
@@ -95,11 +97,15 @@ func (l *loop) compactionLimit(wanted core.Index, bytesMax int) core.Index {
 }
 
 // bytesBetween returns the size of the entries in the range (after, last], or 0 if a snapshot has replaced them.
-func (l *loop) bytesBetween(after, last core.Index) (size int) {
+func (l *loop) bytesBetween(after, last core.Index) int {
 	if last <= after {
 		return 0
 	}
 	entries, _ := l.entriesBetween(after, last)
+	return sizeOf(entries)
+}
+
+func sizeOf(entries []*raftpb.Entry) (size int) {
 	for _, e := range entries {
 		size += len(e.GetData()) + entryOverhead
 	}
