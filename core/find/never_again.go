@@ -22,8 +22,8 @@ import (
 // any violation, a panic fails the test too; see OrPanic. The world may omit Config, Nodes and Events.
 //
 // A fix can make commands impossible, such as the delivery of a message that is no longer sent. NeverAgain skips
-// those and logs the first, but only in a script from a search, whose title is the condition in its last line. Otherwise
-// a command that fails also fails the test, because it may be mistyped.
+// those and logs the first, but only if the script still has the title that the search gave it. Otherwise a command that
+// fails also fails the test, because it may be mistyped.
 //
 // Like Never, it logs which checks were off or incomplete, and fails the test if it can't tell whether the bug is there:
 //

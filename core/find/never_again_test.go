@@ -229,3 +229,11 @@ func TestNeverAgainRejectsAVariableInItsCondition(t *testing.T) {
 	require.Contains(t, againErrors(t, find.World{}, singleLeader+"expect leader = S1\n"), "leader = S1 at event")
 	require.Empty(t, againErrors(t, find.World{}, singleLeader+"propose $leader set x 1\n"))
 }
+
+func TestNeverAgainSkipsOnlyInAScriptFromASearchIfTheConditionIsLong(t *testing.T) {
+	t.Parallel()
+	const mistyped = "deliver 1.9 now\n"
+	const expect = "expect violated(Election Safety) > 0 or violated(Log Matching) > 0 or leaders > 2\n"
+	require.Contains(t, againErrors(t, find.Usual(), singleLeader+mistyped+expect), "is not in flight")
+	require.Empty(t, againErrors(t, find.Usual(), singleLeader+mistyped+"title The result of a search\n"+expect))
+}
