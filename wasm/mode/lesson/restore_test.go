@@ -39,3 +39,29 @@ func TestAReloadKeepsTheAnswers(t *testing.T) {
 		}
 	}
 }
+
+func TestAReloadKeepsTheRestOfAScript(t *testing.T) {
+	t.Parallel()
+	const commands = pagetest.Three + "campaign 1\nstabilize\ncrash $leader\nrun for 1s\nrestart $leader\n"
+	const text = "glassraft 1\n" + commands
+	for name, interrupt := range map[string]func(*pagetest.Tab){
+		"at once":          func(*pagetest.Tab) {},
+		"after a rewind":   func(x *pagetest.Tab) { x.Send(app.Scrub{Index: 5}) },
+		"on an own branch": func(x *pagetest.Tab) { x.Act(action.Crash, "2") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			x := pagetest.NewBrowser().Open(t, "", "play", pagetest.WithoutMotion)
+			x.Send(app.FileOpened{Name: "a.txt", Content: []byte(text)})
+			require.NoError(t, x.Lessons.GoToCommand(4))
+			interrupt(x)
+			trace, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
+
+			x = x.Reload().Reload()
+			x.RequireAt(trace, event, total)
+			require.Equal(t, text, x.Lessons.Player().Text())
+			require.NoError(t, x.Lessons.GoToCommand(6))
+			require.Equal(t, pagetest.Scripted(t, commands).TraceHash(), x.TraceHash())
+		})
+	}
+}
