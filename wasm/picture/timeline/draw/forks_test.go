@@ -41,8 +41,9 @@ func TestBranchesHaveNames(t *testing.T) {
 		"crash 1":           "S1 crashes",
 		"propose 2 set x 1": "propose x=1",
 		"propose 2 set something to-a-long-value": "propose something=to-a-…",
-		"campaign 2":        "S2 campaigns",
-		"partition 1 | 2,3": "partition 1 | 2,3",
+		"transfer-leadership from=1 to=2":         "S1 hands over to S2",
+		"campaign 2":                              "S2 campaigns",
+		"partition 1 | 2,3":                       "partition 1 | 2,3",
 	} {
 		fork, _ := scenetest.RequireTestID(t, branching(t, aside{21, line}), "strip.fork")
 		require.Contains(t, scenetest.Attr(fork, "aria-label"), "other run: "+want+", from")
