@@ -27,7 +27,8 @@ func (r *row) drawSkipped(c *canvas, parent string, e *cell, tile stage.Box) {
 				words = say.Fill("skipped: repeats index {index}", first.ID.Index)
 			}
 		}
-		at = stage.Pixel{X: min(at.X, c.Width-e.column.Left-ui.TagBox(words, stage.Pixel{}, size).Right), Y: tile.Bottom + 9}
+		at.Y = tile.Bottom + 9
 	}
+	at.X = min(at.X, c.Width-e.column.Left-ui.TagBox(words, stage.Pixel{}, size).Right)
 	c.Tag(parent, parent+".skipped", words, at, size, "light")
 }
