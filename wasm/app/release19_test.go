@@ -32,6 +32,15 @@ func TestAKeptRunOfRelease19KeepsItsRehearsal(t *testing.T) {
 		x.Session.Rehearsal)
 }
 
+// The script's fourth and last command, which hadn't run yet, crashes S3.
+func TestAKeptRunOfRelease19KeepsTheRestOfItsScript(t *testing.T) {
+	t.Parallel()
+	x := reopened(t, "release19/kept-script.json")
+	require.Equal(t, 3, x.Lessons.Player().Cursor())
+	require.NoError(t, x.Lessons.GoToCommand(4))
+	require.False(t, x.Session.Frame.Nodes[2].Up)
+}
+
 // In the lesson and the challenge, a leader shuts down right after its election, and hands over first.
 func TestTheLessonAndTheResultOfRelease19KeepTheirMeanings(t *testing.T) {
 	t.Parallel()

@@ -22,6 +22,21 @@ type Departure struct {
 	End history.EventID `json:"end"` // the end of its branch
 }
 
+// Renumbered returns the rehearsal for a copy of its run. newIDs holds the copy's IDs, indexed by the original's.
+func (r Rehearsal) Renumbered(newIDs []history.EventID) Rehearsal {
+	newID := func(id history.EventID) history.EventID {
+		if uint(id) >= uint(len(newIDs)) { // The saved run is damaged.
+			return history.Start
+		}
+		return newIDs[id]
+	}
+	copied := Rehearsal{End: newID(r.End), Latest: Departure{newID(r.Latest.At), newID(r.Latest.End)}}
+	for _, d := range r.Departures {
+		copied.Departures = append(copied.Departures, Departure{newID(d.At), newID(d.End)})
+	}
+	return copied
+}
+
 // nextOutcome returns the event at which Next rests in a presentation under load, if that comes before the next stop:
 // the last one before an action, or the rehearsal's end. There, the caption shows what came of the previous action. It
 // may be the current event, if the caption still describes a stop.

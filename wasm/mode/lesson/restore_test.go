@@ -5,10 +5,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/web"
 )
@@ -64,4 +67,51 @@ func TestAReloadKeepsTheRestOfAScript(t *testing.T) {
 			require.Equal(t, pagetest.Scripted(t, commands).TraceHash(), x.TraceHash())
 		})
 	}
+}
+
+// inScript returns a tab in which S1 has been elected by the first three of a script's six commands.
+func inScript(t *testing.T) *pagetest.Tab {
+	x := pagetest.NewBrowser().Open(t, "", "play", pagetest.WithoutMotion)
+	require.NoError(t, x.Lessons.OpenScript("A name", "glassraft 1\n"+pagetest.Three+"campaign 1\nstabilize\ncrash 3\nrun for 200ms\nrestart 3\n"))
+	require.NoError(t, x.Lessons.GoToCommand(3))
+	x.Send(app.SaveNow{})
+	return x
+}
+
+func TestAScriptKeepsItsNameUntilItIsClosed(t *testing.T) {
+	t.Parallel()
+	x := inScript(t).Reload()
+	require.Equal(t, "A name", x.Lessons.Player().Name)
+	x.Act(action.CloseScript)
+	require.True(t, x.Reload().Session.InMode(session.ModeFreePlay))
+}
+
+func TestAScriptReopensEvenIfItsCommandsExceedTheLimitForOneGo(t *testing.T) {
+	t.Parallel()
+	x := inScript(t)
+	y := pagetest.NewBrowser().Open(t, "", "play")
+	y.Lessons.Limits.Events = 5
+	record, err := x.Browser.StoredRuns(x)[0].Read()
+	require.NoError(t, err)
+	require.NoError(t, y.Lessons.RestoreScript(record))
+	require.Equal(t, x.TraceHash(), y.TraceHash())
+	require.Equal(t, 5, y.Lessons.Player().Limits.Events)
+}
+
+// Restoring a run numbers the script's events first, and then the user's.
+func TestAReopenedScriptKeepsItsRehearsal(t *testing.T) {
+	t.Parallel()
+	x := inScript(t)
+	x.Act(action.Crash, "2")
+	own := x.Session.History().At()
+	require.NoError(t, x.Lessons.GoToCommand(5))
+	x.Session.Rehearsal = session.Rehearsal{End: own, Departures: []session.Departure{{At: own, End: x.Session.History().At()}}}
+	describe := func(x *pagetest.Tab) (events []core.Fingerprint) {
+		r := x.Session.Rehearsal
+		for _, id := range []history.EventID{r.End, r.Departures[0].At, r.Departures[0].End} {
+			events = append(events, x.Session.History().Fingerprint(id))
+		}
+		return events
+	}
+	require.Equal(t, describe(x), describe(x.Reload()))
 }
