@@ -43,7 +43,7 @@ func TestASlowLeadersEntryIsInMemoryOnlyUntilItsWriteEnds(t *testing.T) {
 	p.run("a crash comes first", func(t *testing.T, p *page) {
 		startWrite(p)
 		p.press("crash")
-		p.press("restart")
+		p.key("r") // Restart has replaced Crash, so a click would be the second half of a double click.
 		require.Equal(t, "restart 1", p.lastLine())
 		require.False(t, p.exists("log.1.2"))
 		require.True(t, p.exists("log.2.2"))
