@@ -2,7 +2,7 @@
 // browser's Back and Forward buttons, and shows notices that lead back to the user's earlier work. It also opens the
 // course page.
 //
-// Read start.go (startup), then open.go (files and links), resume.go (saved runs) and location.go (the URL and the
+// Read start.go (startup), then open.go (files and links), resume*.go (saved runs) and location.go (the URL and the
 // browser's history). lists.go handles links that wait for a download, and ways.go has the header's actions.
 // offer.go leads from the home page back to the user's work. play.go, course_page.go and challenges.go open free play,
 // the course page and the course's challenges.
